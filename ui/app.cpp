@@ -210,8 +210,6 @@ void App::frame(double dt_seconds) {
       !io.InputQueueCharacters.empty()) {
     workspace.touched_s = workspace.now_s;
   }
-  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) && !workspace.pending_seek)
-    workspace.cancel_arrival();
   if (workspace.embeds_lesson && workspace.screen->kind() == ScreenKind::lab &&
       (!workspace.scenario.lesson.empty() || workspace.has_exercise()))
     (void)workspace.show_run_on(ScreenKind::lesson);

@@ -1,6 +1,7 @@
 #include "ui/screen_picture.h"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 #include <string>
 #include <utility>
@@ -43,12 +44,28 @@ picture::Picture record_window(Workspace& workspace, ImVec2 size,
   return drawn;
 }
 
-picture::Picture record_figure(Workspace& workspace, float width_css, bool is_picture) {
-  return record_window(workspace, {px(width_css), px(figure_height_css)}, [&] {
+picture::Picture record_figure(Workspace& workspace, float width_css, int height_css,
+                               bool is_picture) {
+  return record_window(workspace, {px(width_css), px(static_cast<float>(height_css))}, [&] {
     workspace.embedded = workspace.is_figure = true;
     workspace.is_picture = is_picture;
     workspace.toast = {};
   });
+}
+
+// A design's verdict and comparison scroll. Their picture has every line, and ends below the last.
+picture::Picture screen_without_buttons(Workspace& workspace) {
+  constexpr float width_css = 960;
+  constexpr int result_height_css = 4000;
+  if (workspace.screen->kind() != ScreenKind::design)
+    return record_figure(workspace, width_css, workspace.screen->figure_height_css(), true);
+  picture::Picture drawn = record_figure(workspace, width_css, result_height_css, true);
+  float bottom = 0;
+  for (const picture::Item& item : drawn.items) {
+    if (item.kind == picture::Item::Kind::text) bottom = std::max(bottom, item.points.front().y);
+  }
+  drawn.height = std::min(drawn.height, std::ceil(bottom) + 28);
+  return drawn;
 }
 
 }  // namespace
@@ -64,7 +81,7 @@ void draw_window(Workspace& workspace, ImVec2 size, const std::function<void()>&
 }
 
 picture::Picture figure_picture(Workspace& workspace, float width_css) {
-  return record_figure(workspace, width_css, false);
+  return record_figure(workspace, width_css, workspace.screen->figure_height_css(), false);
 }
 
 picture::Picture window_picture(Workspace& workspace, ImVec2 size) {
@@ -72,7 +89,7 @@ picture::Picture window_picture(Workspace& workspace, ImVec2 size) {
 }
 
 picture::Picture saved_picture(Workspace& workspace) {
-  if (!workspace.screen->is_pictured_as_run()) return record_figure(workspace, 900, true);
+  if (!workspace.screen->is_pictured_as_run()) return screen_without_buttons(workspace);
   if (workspace.sequence.is_open && workspace.sequence.explanation)
     return sequence_picture(workspace, *workspace.sequence.explanation, 1200);
   const TimeView shown = workspace.time_view;  // the picture fits the diagram to its own width

@@ -577,6 +577,7 @@
     else netsplit.restore_text_size();
     travelled = true;  // the first screen takes the entry that the visitor came to
     if (is_figure) netsplit.open_figure();
+    else if (/v\d+\./.test(location.hash)) netsplit.when_translated(() => open_address(location.href));
     else if (location.hash.length > 1) open_address(location.href);
     else if (!embedded) Module._page_restore();
     if (!embedded) netsplit.keep_when_left();

@@ -50,7 +50,7 @@ var Module = {};
     if (total) by_id('progress').value = Math.min(1, received / total);
     else by_id('progress').removeAttribute('value');
     by_id('loading').textContent =
-      total ? words('{} of {} kB', kilobytes(Math.min(received, total)), kilobytes(total)) : words('{} kB', kilobytes(received));
+      total ? words('Loading: {} of {} kB', kilobytes(Math.min(received, total)), kilobytes(total)) : words('{} kB', kilobytes(received));
   }
 
   // The bytes of a file of this build; `progress` is told how many there are so far.

@@ -16,9 +16,20 @@
   const is_figure = netsplit.framing === 'figure';
   document.documentElement.dataset.framing = netsplit.framing;
 
-  /** @type {{address: string, playing: boolean, snapshot: string} | undefined} What the figure showed when it unloaded itself. */
-  const resumed = netsplit.resumed = is_figure ? history.state?.figure : undefined;
-  if (resumed) history.replaceState(null, '');
+  // A figure that unloads itself leaves its state in the window's name, because WebKit drops a frame's history.state.
+  const state_prefix = 'netsplit figure ';
+  /** @returns {{name: string, address: string, playing: boolean, snapshot: string} | undefined} */
+  function take_state() {
+    if (!is_figure || !window.name.startsWith(state_prefix)) return undefined;
+    try {
+      const { name, address, playing, snapshot } = JSON.parse(window.name.slice(state_prefix.length));
+      window.name = name;
+      return { name, address: String(address), playing, snapshot };
+    } catch {
+      return undefined;
+    }
+  }
+  const resumed = netsplit.resumed = take_state();
 
   if (is_figure) {
     const nothing = { getItem: () => null, setItem() {}, removeItem() {} };
@@ -38,8 +49,10 @@
 
   netsplit.open_figure = function () {
     for (const { name, value } of settings) netsplit.command(name, value);
-    netsplit.open_address(resumed?.address ?? own_address());
-    resumes_playing = Boolean(resumed?.playing);
+    netsplit.when_translated(() => {
+      netsplit.open_address(resumed?.address ?? own_address());
+      resumes_playing = Boolean(resumed?.playing);
+    });
   };
 
   // --- In and out of view -----------------------------------------------------------------------------------------
@@ -60,7 +73,7 @@
     if (playing) netsplit.command('pause');
     Module._page_leave();
     const address = netsplit.mirror().link || own_address();
-    history.replaceState({ figure: { address, playing, snapshot } }, '');
+    window.name = state_prefix + JSON.stringify({ name: window.name, address, playing, snapshot });
     location.reload();
   }
 
@@ -81,17 +94,33 @@
     released = undefined;
   }
 
-  /** @param {IntersectionObserverEntry[]} entries */
-  function follow_view(entries) {
-    is_in_view = entries[entries.length - 1].isIntersecting;
+  /** @param {boolean} is_visible */
+  function follow_view(is_visible) {
+    is_in_view = is_visible;
     clearTimeout(timer);
     timer = is_in_view ? setTimeout(mark_seen, seen_ms) : setTimeout(rest, away_ms);
     if (netsplit.running || (netsplit.is_ready && is_in_view)) Module._page_in_view(is_in_view);
     take_context_back();
   }
 
+  // Firefox may stop rendering a frame that leaves the view, without notifying the frame's observers. An animation frame
+  // that does not come is then the only sign. When it does come, observing the canvas again reports the true state.
+  /** @param {IntersectionObserver} observer */
+  function watch_rendering(observer) {
+    const stalled = setInterval(() => is_in_view && !document.hidden && follow_view(false), away_ms);
+    requestAnimationFrame(() => {
+      clearInterval(stalled);
+      if (!is_in_view) observer.disconnect();
+      observer.observe(canvas);
+      setTimeout(watch_rendering, away_ms / 2, observer);
+    });
+  }
+
   if (netsplit.framing) {
-    new IntersectionObserver(follow_view).observe(canvas);
+    watch_rendering(new IntersectionObserver((entries) => {
+      const { isIntersecting } = entries[entries.length - 1];
+      if (isIntersecting || is_in_view) follow_view(isIntersecting);
+    }));
     canvas.addEventListener('webglcontextlost', () => setTimeout(take_context_back));
     for (const type of ['pointerup', 'keydown']) addEventListener(type, () => { is_used = true; }, true);
   }
@@ -122,7 +151,7 @@
       set_entered(false);
       return false;
     }
-    return !is_entered || scrolling_keys.includes(event.key) || (event.key === ' ' && !netsplit.mirror().focus);
+    return !is_entered || scrolling_keys.includes(event.key);
   };
 
   /** @param {{title: string, playing: boolean, heading: string, outline: {name: string, label: string}[]}} state */

@@ -9,7 +9,7 @@
   const longest = 600_000;  // what is longer is damaged anyway
 
   netsplit.keep = function (text) {
-    if (netsplit.awaits_code) return;
+    if (netsplit.awaits_code || (netsplit.translating && !netsplit.running)) return;
     try { localStorage.setItem(key, text); } catch { /* full, or the browser keeps nothing: the run is in the address */ }
   };
   netsplit.kept = function () {

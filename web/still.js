@@ -19,6 +19,7 @@
   // The program calls this after it has drawn a frame.
   netsplit.follow_with_still = function () {
     if (!netsplit.running) return;
+    holder.className = '';
     if (netsplit.lacks_context && netsplit.framing) show(netsplit.svg_element(netsplit.snapshot()));
     else holder.replaceChildren();
   };
@@ -34,6 +35,8 @@
   function load_still() {
     const name = name_of_still();
     if (!/^[a-z0-9-]{1,64}$/.test(name) || location.protocol === 'file:') return undefined;
+    // The still picture of a scenario only resembles a figure that was shared at another time or step.
+    holder.classList.toggle('stand-in', name !== 'home' && location.hash !== `#${name}`);
     const is_wide = innerWidth >= (name === 'home' ? 860 : 520);
     const theme = document.documentElement.dataset.theme || (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
     const image = Object.assign(new Image(), { alt: '', src: `stills/${name}-${is_wide ? 'wide' : 'narrow'}-${theme}.svg` });
@@ -45,6 +48,7 @@
   }
 
   // The program's download waits for the picture, so that it does not take the picture's bandwidth.
-  if (netsplit.resumed) show(netsplit.svg_element(netsplit.resumed.snapshot));
-  else if (!netsplit.refusal) netsplit.has_still = load_still();
+  if (!netsplit.resumed && !netsplit.refusal) netsplit.has_still = load_still();
+  // The page around a figure can set its name, so this picture is an image, in which nothing can run.
+  if (netsplit.resumed) show(Object.assign(new Image(), { alt: '', src: `data:image/svg+xml,${encodeURIComponent(netsplit.resumed.snapshot)}` }));
 })();

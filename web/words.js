@@ -28,14 +28,23 @@ var netsplit = { running: false };
   // What experiments and protocols say in German: a file of its own, for who chooses German. Until it is there, or late,
   // a page that has just been opened stays covered, so that nobody sees one language turn into the other.
   const patience_ms = 3000;
+  // The translations' arrival resets what the window derives from a run, so a share link opens only after it.
+  let waiting_link = null;
+  netsplit.when_translated = (open_link) => netsplit.translating ? waiting_link = open_link : open_link();
   netsplit.fetch_translations = async function () {
     const over = () => { netsplit.translating = false; };
     netsplit.translating = true;
-    setTimeout(() => { over(); if (netsplit.frames() > 0) netsplit.uncover(); }, patience_ms);
+    setTimeout(() => {
+      if (waiting_link) return;
+      over();
+      if (netsplit.frames() > 0) netsplit.uncover();
+    }, patience_ms);
     const bytes = await netsplit.load('german.txt').catch(() => new ArrayBuffer(0));
     over();
     netsplit.file = new Uint8Array(bytes);  // the program takes it
     Module._page_translations();
+    waiting_link?.();
+    waiting_link = null;
     if (bytes.byteLength) netsplit.keep_files('german.txt');
   };
 

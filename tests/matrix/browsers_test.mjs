@@ -1,4 +1,4 @@
-// The page in Firefox and WebKit: a lesson, share links from the command line, a check in a Worker, and the manual.
+// The page in Firefox and WebKit: a lesson, share links from the command line, a check in a Worker, figures, and the manual.
 // Requires: a display, geckodriver and WebKitWebDriver on PATH, build/web/site and build/dev/netsplit.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -8,6 +8,7 @@ import { Builder, By, until } from 'selenium-webdriver';
 import { findFreePort } from 'selenium-webdriver/net/portprober.js';
 import { DriverService } from 'selenium-webdriver/remote/index.js';
 import { serve } from '../../web/serve.mjs';
+import { serve_post } from '../web/post.mjs';
 
 const screenshots = 'build/web/screenshots';
 const browsers = [
@@ -58,11 +59,15 @@ for (const { name, program, capabilities } of browsers) {
 
     async function press(control) {
       const { x, y, w, h } = await shown(({ controls }) => controls.find((one) => one.name === control && one.enabled), control);
-      await driver.actions().move({ x: Math.round(x + w / 2), y: Math.round(y + h / 2) }).click().perform();
+      // WebKit measures from the top window even inside a frame, unless the origin is an element.
+      const origin = await located(By.id('canvas'));
+      const { width, height } = await origin.getRect();
+      await driver.actions().move({ origin, x: Math.round(x + w / 2 - width / 2), y: Math.round(y + h / 2 - height / 2) }).click().perform();
     }
 
     async function expect_picture(subject) {
       assert.ok(await driver.executeScript(count_colours) > 100, 'the canvas is painted');
+      await driver.switchTo().defaultContent();
       mkdirSync(screenshots, { recursive: true });
       writeFileSync(`${screenshots}/${name}-${subject}.png`, await driver.takeScreenshot(), 'base64');
     }
@@ -89,6 +94,39 @@ for (const { name, program, capabilities } of browsers) {
       await driver.executeAsyncScript('requestAnimationFrame(() => requestAnimationFrame(arguments[0]))');
       await press('challenge.test');
       await shown((state) => state.challenge.shown === 'counterexample', 'the counterexample');
+    });
+
+    test('figures on another origin rest while they are out of view, and then continue', async () => {
+      const post = await serve_post(['#play-fencing', '#lock-fenced/2'].map((address) => `${server.url}?figure${address}`));
+      const holds = (condition) => driver.wait(() => driver.executeScript(`return Boolean(${condition})`).catch(() => false), 40_000, condition);
+      async function enter(index, scrolls) {
+        await driver.switchTo().defaultContent();
+        if (scrolls) await driver.executeScript(`document.querySelectorAll('iframe')[${index}].scrollIntoView()`);
+        await driver.switchTo().frame(index);
+      }
+      try {
+        await driver.get(post.url);
+        await enter(0, true);
+        await holds('window.netsplit?.running');
+        await press('suggestion.0');
+        const { time_us } = await shown((state) => state.playground.status === 'violated' && !state.playing && state, 'the violation');
+        await enter(1, true);
+        await holds('window.netsplit?.running');
+        await driver.switchTo().defaultContent();
+        await driver.executeScript('scrollTo(0, 1e6)');
+        await enter(0, false);
+        await holds('netsplit.lacks_context && document.querySelector("#still svg")');
+        // A driver cannot stay in a frame while that frame reloads itself.
+        await driver.wait(() => enter(1, false).then(() => driver.executeScript('return Boolean(window.netsplit?.resumed)')).catch(() => false), 40_000);
+        await enter(1, true);
+        await holds('window.netsplit?.resumed && netsplit.running && netsplit.mirror().page === 2');
+        await enter(0, true);
+        await holds(`!netsplit.lacks_context && netsplit.mirror().time_us === ${time_us}`);
+        await expect_picture('figure');
+      } finally {
+        await driver.switchTo().defaultContent();
+        await post.close();
+      }
     });
 
     test('the search of the manual finds a section', async () => {

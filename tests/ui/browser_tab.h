@@ -81,8 +81,7 @@ class BrowserTab {
   void rest() {
     const auto is_busy = [&] {
       return window_->app->seeking() || window_->app->checking() ||
-             (!is_page(workspace().screen->kind()) && workspace().screen->is_moving(workspace()) &&
-              !workspace().live.is_replaying);
+             (!is_page(workspace().screen->kind()) && workspace().screen->is_moving(workspace()));
     };
     window_->frames(3, 0.2);
     for (int frame = 0; is_busy(); ++frame) {
@@ -150,10 +149,8 @@ inline nlohmann::json scene_of(BrowserTab& tab) {
   if (screen == "lab") scene["lesson_step"] = seen["lesson"]["step"];
   if (screen != "lesson" && screen != "challenge")
     scene["node"] = tab.workspace().selected_node.value;
-  for (const char* key : {"trial", "headline", "sentence"})
-    scene[key] = seen["playground"]["trial"] == "" && key != std::string("trial")
-                     ? nullptr
-                     : seen["playground"][key];
+  scene["trial"] = seen["playground"]["trial"];
+  if (scene["trial"] != "") scene["headline"] = seen["playground"]["headline"];
   for (const char* key : {"shown", "result", "solved"}) scene[key] = seen["challenge"][key];
   return scene;
 }

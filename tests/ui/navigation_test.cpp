@@ -122,7 +122,7 @@ class RandomWalk {
     const auto choose = [&](std::vector<std::string> commands) { tab_.command(one_of(commands)); };
     if (screen == "playground") {
       choose({"next_move", "next_move", "suggestion:0", "replay", "remedy:on", "rewind", "play"});
-      tab_.window().frames(static_cast<int>(below(150)), 0.1);
+      tab_.window().frames(static_cast<int>(below(below(2) == 0 ? 150 : 20)), 0.1);
     } else if (screen == "lab") {
       choose({"seek:" + time, "end", "step", "next_node", "select_event:" + row, "sequence",
               "sequence_step:" + row, "every_message", "compare", "answer:0"});

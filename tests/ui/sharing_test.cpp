@@ -110,6 +110,56 @@ TEST_CASE("sharing: every playground's comparison arrives, and its saved picture
   CHECK(comparisons >= 6);
 }
 
+TEST_CASE("sharing: a replay arrives with both outcomes, before its harm and after a rewind") {
+  BrowserTab tab(1366, 768);
+  playground_play::break_with_first_suggestion(tab.window(), "play-fencing");
+  tab.rest();
+  tab.command("replay");
+  playground_play::play_for(tab.window(), 2);
+  tab.command("pause");
+  REQUIRE(playground_play::story_of(tab.window())["headline"] == "Replaying");
+  const Time before_harm_us = tab.workspace().timeline->cursor_us();
+  check_shared(tab, 1366, 768);
+  tab.command("play");
+  playground_play::play_for(tab.window(), 20);
+  tab.command("seek:" + std::to_string(before_harm_us));
+  REQUIRE(playground_play::story_of(tab.window())["trial"] == "pending");
+  check_shared(tab, 1366, 768);
+}
+
+TEST_CASE("sharing: the picture of a pass has the whole verdict, and the design's name") {
+  BrowserTab tab(1366, 768);
+  find_double_charge(tab);
+  fix_double_charge(tab);
+  tab.command("verify");
+  tab.rest();
+  tab.command("save_picture:svg");
+  const picture::Picture saved = tab.workspace().draw_picture();
+  CHECK(has(tab.window().files["checkout.svg"], ">What was not tried<"));
+  CHECK(saved.height > 600);
+  CHECK(saved.height < 1500);
+}
+
+TEST_CASE("sharing: a video starts on every screen, and does not skip a lesson's task") {
+  BrowserTab tab(1366, 768);
+  std::string calls;
+  tab.workspace().host.record = [&](bool is_on) { calls += is_on ? "start " : "stop "; };
+  for (const char* command : {"start", "learn:lock-fenced/2", "learn:break-lock", "code:checkout",
+                              "open:play-raft", "open:lock-gc-pause"}) {
+    CAPTURE(std::string(command));
+    tab.command(command);
+    if (tab.screen() == "lab") tab.command("seek:7400000");
+    const std::string screen = tab.screen();
+    const std::size_t page = tab.workspace().lesson.page;
+    tab.command("record");
+    CHECK(std::exchange(calls, "") == "start ");
+    CHECK(tab.screen() == screen);
+    CHECK(tab.workspace().lesson.page == page);
+    tab.command("record:stop");
+    CHECK(std::exchange(calls, "") == "stop ");
+  }
+}
+
 TEST_CASE("sharing: a lesson of one's own arrives at its page, and a mangled link on its screen") {
   Scenario own = *find_scenario("lock-fenced");
   own.id.clear();
@@ -149,11 +199,12 @@ TEST_CASE("sharing: the command line's link to a design opens beside the code, b
 }
 
 TEST_CASE("sharing: no value in a link's view can break a screen") {
-  constexpr std::array keys{"node",   "message",   "stopped",      "sequence",      "explained",
-                            "row",    "event",     "second_event", "every_message", "pane",
-                            "chart",  "time_axis", "passed",       "plot0",         "page",
-                            "at",     "trial",     "revealed",     "answer",        "solution",
-                            "design", "tab",       "property",     "finding",       "unknown"};
+  constexpr std::array keys{"node",    "message",   "stopped",      "sequence",      "explained",
+                            "row",     "event",     "second_event", "every_message", "pane",
+                            "chart",   "time_axis", "passed",       "plot0",         "page",
+                            "at",      "trial",     "revealed",     "answer",        "solution",
+                            "replay",  "trial_end", "design",       "tab",           "property",
+                            "finding", "unknown",   "answer2"};
   constexpr std::array values{"",           "0",           "1",        "3",   "17",
                               "-1",         "99999999999", "alice",    "run", "verdict",
                               "comparison", "messages",    "#v1.AAAA", "{}",  "logical"};
@@ -242,6 +293,9 @@ TEST_CASE("figure: its main button leads to the remedy's verdict at every width"
     figure.rest();
     CHECK(playground_play::story_of(figure.window())["trial"] == "");
     CHECK(figure.storage().empty());
+    REQUIRE(figure.window().app->open_address("#play-fencing"));  // as Start again does
+    figure.rest();
+    CHECK(playground_play::met_count(figure.window()) == 0);
   }
 }
 

@@ -104,7 +104,7 @@ lab.test('the progress is that of the bytes', async (at) => {
   });
   await at.page.goto(at.url, { waitUntil: 'commit' });
   await at.until(() => at.page.evaluate(() => document.getElementById('progress')?.value === 1), 'all bytes are there');
-  assert.match(await at.page.locator('#loading').textContent(), /^([\d,]+) of \1 kB$/);
+  assert.match(await at.page.locator('#loading').textContent(), /^Loading: ([\d,]+) of \1 kB$/);
   // Not page.screenshot: that waits for the page to be loaded.
   const client = await at.context.newCDPSession(at.page);
   const { data } = await client.send('Page.captureScreenshot');

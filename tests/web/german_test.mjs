@@ -47,3 +47,16 @@ lab.test('chosen once, German is there on the next visit without a network', asy
   await at.shows(in_german, 'the lesson is German without a network');
   await at.context.setOffline(false);
 }, { alone: true, offline: true });
+
+lab.test('a German receiver sees the step that was shared, although the translations arrive late', async (at) => {
+  await at.open('#lock-gc-pause');
+  for (const command of ['lab', 'end', 'sequence:on']) await at.command(command);
+  await at.shows((state) => state.sequence, 'the diagram');
+  await at.command('sequence_step', 3);
+  await at.command('share');
+  const sent = await at.shows((state) => state.link.includes('v1.') && !state.heading, 'the link');
+  await at.page.goto('about:blank');
+  await at.open(sent.link);
+  const received = await at.shows((state) => state.sequence && state.told_in === 'de' && !state.heading, 'the German diagram');
+  assert.deepEqual([received.sequence.property, received.sequence.row, received.time_us], [sent.sequence.property, 2, sent.time_us]);
+}, { closed: true, locale: 'de-DE', permissions: ['clipboard-write'] });

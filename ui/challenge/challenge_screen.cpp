@@ -445,7 +445,7 @@ ShareLink ChallengeScreen::link(const Workspace& workspace) const {
     view["pane"] = enumerator_name_of(play_.pane);
   if (!view.empty()) view["at"] = std::to_string(workspace.timeline->cursor_us());
   const std::optional<std::size_t> row = counterexample_position(workspace, play_);
-  if (row && play_.pane == ChallengePlay::Pane::messages) view["row"] = std::to_string(*row);
+  if (row && workspace.selected_event != no_event) view["row"] = std::to_string(*row);
   return link;
 }
 

@@ -38,6 +38,7 @@ class ChallengeScreen : public Screen {
 
   bool is_moving(const Workspace& /*workspace*/) const override { return play_.hop.has_value(); }
   bool is_working() const override { return play_.job.is_running(); }
+  int figure_height_css() const override { return 720; }
   bool has_own_keys() const override { return true; }
 
  private:

@@ -76,9 +76,10 @@ void DesignScreen::draw_code(Workspace& workspace, const Rect& rect) {
   const bool is_covered =
       workspace.covers_editor() ||
       (workspace.places.form == Form::narrow && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup));
-  if (workspace.stage.has_code_editor && !is_covered)
-    workspace.places.code = rect;
-  else
+  const bool shows_editor = workspace.stage.has_code_editor && !is_covered;
+  if (shows_editor) workspace.places.code = rect;
+  // A video does not include the editor, so it gets the listing beneath.
+  if (!shows_editor || workspace.filming != Filming::off)
     listing_.frame(*code_of(workspace), workspace.stage.code_marks, rect);
 }
 

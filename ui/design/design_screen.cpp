@@ -200,7 +200,7 @@ ShareLink DesignScreen::link(const Workspace& workspace) const {
   if (shows_verdict || (task.job.is_running() && verdict == nullptr))
     view["verify"] = std::to_string(task.request.time_ms_max);
   if (workspace.places.form == Form::narrow) view["tab"] = shows_code_tab_ ? "code" : "result";
-  if (state_.page == ResultPage::steps) describe_sequence_step(workspace, view);
+  if (state_.page != ResultPage::verdict) describe_sequence_step(workspace, view);
   if (!state_.finding) return shown;
   view["property"] = shows_failing_run() ? state_.replayed->property : state_.finding->property;
   ShareLink finding;
@@ -229,8 +229,9 @@ bool DesignScreen::restore(Workspace& workspace, LinkView& view) {
     loop_.verify(workspace, *time_ms);
     shows_code_tab_ = false;
   }
-  if (!loop_.is_settled() || is_checking(workspace) ||
-      explanation_ != workspace.sequence.explanation)
+  const bool awaits_verdict =
+      is_checking(workspace) || (workspace.checker.task(JobKind::verify).result && !state_.verdict);
+  if (!loop_.is_settled() || awaits_verdict || explanation_ != workspace.sequence.explanation)
     return false;
   if (const auto page = take_text(view, "page"); page == "verdict" || page == "comparison")
     (void)show(workspace, *page);

@@ -78,7 +78,8 @@ const viz::DataView& leading_view(const Scene& scene) {
 }
 
 // The diagram shows how a run came to its end, which a comparison needs more than the present data.
-void draw_history_or_data(Scene& scene, SpaceTimeDrawing& diagram, Rect rect, bool is_compared) {
+void draw_history_or_data(Scene& scene, SpaceTimeDrawing& diagram, Rect rect,
+                          std::optional<Time> compared_end_us) {
   const Surface surface = ImGui::GetWindowDrawList();
   if (scene.scenario.playground) {
     scene.places.views = rect;
@@ -86,7 +87,7 @@ void draw_history_or_data(Scene& scene, SpaceTimeDrawing& diagram, Rect rect, bo
   }
   const bool is_wide = rect.w >= px(600);
   const bool needs_diagram = scene.selected_event != no_event ||
-                             (is_compared && scene.session().node_count() <= diagram_nodes_max);
+                             (compared_end_us && scene.session().node_count() <= diagram_nodes_max);
   if (!scene.views.empty() && (is_wide || !needs_diagram)) {
     const float width = is_wide ? std::round(rect.w * 0.44f) : rect.w;
     const Rect card = scene.places.views = {rect.right() - width, rect.y, width, rect.h};
@@ -97,7 +98,7 @@ void draw_history_or_data(Scene& scene, SpaceTimeDrawing& diagram, Rect rect, bo
                       {inside.x + px(8), inside.y, inside.w - px(16), inside.h});
     rect.w -= width;
   }
-  if (rect.w > 0) diagram.draw_lesson(scene, surface, rect);
+  if (rect.w > 0) diagram.draw_lesson(scene, surface, rect, compared_end_us.value_or(0));
 }
 
 std::string draw_figure_transport(Workspace& workspace, Rect row) {
@@ -120,7 +121,8 @@ std::string draw_figure_transport(Workspace& workspace, Rect row) {
 }  // namespace
 
 // A low card has room for only one picture: the network until the run begins, and then its history.
-Rect LabFigure::draw_run(Scene& scene, Pane& pane, const Rect& rect, bool is_compared) {
+Rect LabFigure::draw_run(Scene& scene, Pane& pane, const Rect& rect,
+                         std::optional<Time> compared_end_us) {
   const Surface surface = ImGui::GetWindowDrawList();
   Rect network = rect;
   if (rect.h >= px(290))
@@ -130,9 +132,10 @@ Rect LabFigure::draw_run(Scene& scene, Pane& pane, const Rect& rect, bool is_com
   const Rect below =
       Rect::between({rect.x + px(6), network.bottom()}, rect.max() - ImVec2(px(6), px(4)));
   scene.places.views = {};
-  if (below.h > 0) draw_history_or_data(scene, pane.diagram, below, is_compared);
+  if (below.h > 0) draw_history_or_data(scene, pane.diagram, below, compared_end_us);
   if (network.h <= 0) return network;
-  pane.network.bare = pane.network.is_calm = true;
+  pane.network.bare = true;
+  pane.network.is_calm = compared_end_us || scene.scenario.playground;
   pane.network.arrange(scene, network, scene.network, false);
   surface.clip(network);
   pane.network.draw(scene, surface, scene.network);
@@ -153,6 +156,8 @@ Rect LabFigure::draw_comparison(Workspace& workspace, std::span<Scene* const> va
   const std::string own_settings = what_differs(variants.front()->session().setup(),
                                                 workspace.session().setup(), translated_name);
   if (!own_settings.empty()) names.front() = own_settings;
+  Time end_us = workspace.timeline->cursor_us();  // at the end, each run is at its own last event
+  for (const Scene* variant : variants) end_us = std::max(end_us, variant->timeline->cursor_us());
   Rect own_network;
   for (std::size_t i = 0; i < count; ++i) {
     Scene& run = i == 0 ? workspace : *variants[i - 1];
@@ -168,7 +173,7 @@ Rect LabFigure::draw_comparison(Workspace& workspace, std::span<Scene* const> va
                         {inside.x + px(8), inside.bottom(), inside.w - px(16), caption_height},
                         outcome);
     run.places = workspace.places;
-    const Rect network = draw_run(run, panes_[i], inside, true);
+    const Rect network = draw_run(run, panes_[i], inside, end_us);
     if (i == 0) own_network = network;
   }
   return own_network;
@@ -188,8 +193,9 @@ void LabFigure::draw(Workspace& workspace, const TopBar& bar, std::span<Scene* c
   end_region();
 
   begin_region("figure stage", at.stage, palette().ground);
-  const Rect network = variants.empty() ? draw_run(workspace, panes_.front(), at.stage, false)
-                                        : draw_comparison(workspace, variants, at.stage);
+  const Rect network = variants.empty()
+                           ? draw_run(workspace, panes_.front(), at.stage, std::nullopt)
+                           : draw_comparison(workspace, variants, at.stage);
   std::vector<Input> chosen = picker_.frame(workspace, workspace.controls, panes_.front().network,
                                             network, fault_offers(workspace, common_faults()));
   end_region();

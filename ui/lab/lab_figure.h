@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <span>
 
 #include "ui/network/picker.h"
@@ -24,7 +25,9 @@ class LabFigure {
   };
 
   // Draws the network and the picture of its data. Returns where the network is.
-  static Rect draw_run(Scene& scene, Pane& pane, const Rect& rect, bool is_compared);
+  // The runs of a comparison share a time axis, which ends at `compared_end_us`.
+  static Rect draw_run(Scene& scene, Pane& pane, const Rect& rect,
+                       std::optional<Time> compared_end_us);
   Rect draw_comparison(Workspace& workspace, std::span<Scene* const> variants, const Rect& stage);
 
   std::array<Pane, compared_runs_max + 1> panes_;

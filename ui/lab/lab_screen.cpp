@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 #include <utility>
 
 #include "core/base/assert.h"
@@ -166,6 +167,30 @@ void wide_frame(Workspace& workspace, LabState& lab, Panels& panels) {
   }
 }
 
+// The lab hides verdicts until a question is answered, so its link has the answers.
+void describe_lesson_progress(const Scene& scene, LinkView& view) {
+  for (const auto& [step, answer] : scene.lesson.picked)
+    view["answer" + std::to_string(step)] = std::to_string(answer);
+  const std::size_t passed = std::max(scene.lesson.passed, step_index(scene));
+  if (passed > 0 && !scene.embedded) view["passed"] = std::to_string(passed);
+}
+
+void restore_lesson_progress(Workspace& workspace, LinkView& view) {
+  const std::vector<LessonStep>& steps = workspace.scenario.lesson;
+  LessonState& lesson = workspace.lesson;
+  for (std::size_t step = 0; step < steps.size(); ++step) {
+    const std::optional<std::int64_t> answer = take_number(view, "answer" + std::to_string(step));
+    if (!answer || *answer >= std::ssize(steps[step].answers)) continue;
+    lesson.picked[step] = static_cast<std::size_t>(*answer);
+    lesson.asked[step] = std::make_shared<const Setup>(workspace.timeline->setup());
+  }
+  if (const std::optional<std::int64_t> passed = take_number(view, "passed"))
+    lesson.passed = static_cast<std::size_t>(std::min<std::int64_t>(*passed, std::ssize(steps)));
+  lesson.cursor_us = -1;  // makes the lesson follow the run again
+  workspace.refresh();
+  note_withheld(workspace);
+}
+
 }  // namespace
 
 void LabScreen::enter(Workspace& workspace) {
@@ -212,16 +237,12 @@ std::optional<Status> LabScreen::command(Workspace& workspace, std::string_view 
 ShareLink LabScreen::link(const Workspace& workspace) const {
   ShareLink shown = Screen::link(workspace);
   LinkView& view = shown.view;
+  if (state_.details_open) view["details"] = "on";
   if (workspace.pane > 0) view["pane"] = std::to_string(workspace.pane);
   if (workspace.chart != LowerChart::automatic) view["chart"] = enumerator_name_of(workspace.chart);
   if (workspace.time_view.axis != Axis::real)
     view["time_axis"] = enumerator_name_of(workspace.time_view.axis);
-  // The questions that the sender has answered must not hide the run from the receiver.
-  const LessonState& lesson = workspace.lesson;
-  const std::size_t answered = lesson.picked.empty() ? 0 : lesson.picked.rbegin()->first + 1;
-  if (const std::size_t passed = std::max({lesson.passed, step_index(workspace), answered});
-      passed > 0 && !workspace.embedded)
-    view["passed"] = std::to_string(passed);
+  describe_lesson_progress(workspace, view);
   for (std::size_t i = 0; const PlottedValue& value : workspace.views.plotted())
     view["plot" + std::to_string(i++)] = (value.node.empty() ? "" : value.node + ",") + value.name;
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
@@ -234,16 +255,11 @@ ShareLink LabScreen::link(const Workspace& workspace) const {
 
 bool LabScreen::restore(Workspace& workspace, LinkView& view) {
   if (workspace.pending_seek) return false;
-  if (const auto passed = take_number(view, "passed")) {
-    workspace.lesson.passed = static_cast<std::size_t>(
-        std::min<std::int64_t>(*passed, std::ssize(workspace.scenario.lesson)));
-    workspace.lesson.cursor_us = -1;  // makes the lesson follow the run again
-    workspace.refresh();
-  }
+  restore_lesson_progress(workspace, view);
   if (!Screen::restore(workspace, view)) return false;
   if (const auto pane = take_number(view, "pane"); pane && *pane <= std::ssize(workspace.compared))
     workspace.pane = static_cast<std::size_t>(*pane);
-  for (const char* command : {"chart", "time_axis"}) {
+  for (const char* command : {"chart", "time_axis", "details"}) {
     if (const auto argument = take_text(view, command)) workspace.command(command, *argument);
   }
   for (int i = 0; const auto value = take_text(view, "plot" + std::to_string(i)); ++i)

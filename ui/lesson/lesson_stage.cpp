@@ -70,7 +70,10 @@ StagePlaces stage_places(const Scene& scene, Rect rest, float time_line_height) 
     at.diagram = {rest.x, rest.bottom(), rest.w, height};
   }
   at.network = rest;
-  if (!data) return at;
+  // The player of a challenge must be able to aim at the network.
+  const bool is_cramped = rest.w < px(400) && rest.h <= px(300);
+  if (!data || (scene.is_figure && is_cramped && scene.stage.subject == StageSubject::whole_run))
+    return at;
   if (upright && rest.h > px(300)) {
     at.network.h = std::min(std::round(rest.w * (scene.session().node_count() <= 2 ? 0.5f : 0.62f)),
                             std::max(rest.h - px(scene.is_live() ? 200 : 160), px(200)));

@@ -25,7 +25,7 @@ bool write_caption(Surface surface, const Rect& rect, const FigureCaption& capti
       const bool is_last = line.bottom() + line.h > rect.bottom() + 1;
       const bool has_room =
           indent == 0 || draw::text_width(type, text.substr(0, text.find(' '))) <= room.w;
-      const std::vector<std::string_view> lines = draw::lines(type, text, room.w);
+      const std::vector<std::string_view> lines = draw::lines(type, text, room.w - px(2));
       if (is_last || (has_room && lines.size() <= 1)) {
         if (surface) draw::text_in(surface, room, type, color, text);
         indent += draw::text_width(type, text) + px(6);

@@ -26,10 +26,12 @@ void share_note(Column& column, std::string_view text) {
 }
 
 // A line that shows what will be copied, and the button that does it.
-void copy_row(Workspace& workspace, Column& column, std::string_view name,
+void copy_row(Workspace& workspace, ShareState& state, Column& column, std::string_view name,
               const std::string& text) {
-  const ButtonLook look{.icon = Icon::duplicate, .label = t("Copy")};
-  const float width = button_width(look);
+  const ButtonLook copy{.icon = Icon::duplicate, .label = t("Copy")};
+  const ButtonLook done{.icon = Icon::check, .label = t("Copied")};
+  const ButtonLook& look = state.copied == text ? done : copy;
+  const float width = std::max(button_width(copy), button_width(done));
   const Rect row = column.take(share_row_height(workspace));
   const Rect field{row.x, row.y, row.w - width - px(8), row.h};
   const Surface surface = ImGui::GetWindowDrawList();
@@ -39,15 +41,15 @@ void copy_row(Workspace& workspace, Column& column, std::string_view name,
   if (button(workspace.controls, name, {row.right() - width, row.y, width, row.h}, look) &&
       workspace.host.copy_text) {
     workspace.host.copy_text(text);
-    workspace.say_toast(phrase("Copied."));
+    state.copied = text;
   }
   column.skip(12);
 }
 
-void link_part(Workspace& workspace, Column& column) {
+void link_part(Workspace& workspace, ShareState& state, Column& column) {
   if (const std::string text = workspace.screen->shared_text(); !text.empty()) {
-    column.heading(t("The result (copied). To share the history, send its file."));
-    return copy_row(workspace, column, "share.link", text);
+    column.heading(t("Result as text"), t("To share the history, send its file."));
+    return copy_row(workspace, state, column, "share.link", text);
   }
   if (workspace.shared_link.empty()) {
     return share_note(
@@ -56,8 +58,8 @@ void link_part(Workspace& workspace, Column& column) {
             ? workspace.seek_text()
             : std::string(t("This run is too long for a share link. Save it as a file instead.")));
   }
-  column.heading(t("Link to what you see (copied)"));
-  copy_row(workspace, column, "share.link", workspace.url_of(workspace.shared_link));
+  column.heading(t("Share link to this screen"));
+  copy_row(workspace, state, column, "share.link", workspace.url_of(workspace.shared_link));
   if (workspace.host.draw_slot)
     workspace.host.draw_slot(HostSlot::share, workspace.controls, column);
   // The author of a lesson writes it in the lab, where its readers should not begin.
@@ -67,8 +69,8 @@ void link_part(Workspace& workspace, Column& column) {
   ShareLink lesson;
   lesson.scenario = workspace.scenario;
   if (const Result<std::string> address = address_of_link(ScreenKind::lesson, lesson)) {
-    column.heading(t("Link to the start of your lesson"));
-    copy_row(workspace, column, "share.lesson", workspace.url_of(address.value()));
+    column.heading(t("Share link to the start of your lesson"));
+    copy_row(workspace, state, column, "share.lesson", workspace.url_of(address.value()));
   }
 }
 
@@ -84,7 +86,7 @@ std::string figure_html(const Workspace& workspace, const ShareState& state) {
       workspace.screen_title.empty() ? "Netsplit" : workspace.screen_title + " \u2013 Netsplit";
   return "<iframe src=\"" + xml_escaped(workspace.url_of(query + workspace.shared_link)) +
          "\" title=\"" + xml_escaped(title) + R"(" width="100%" height=")" +
-         std::to_string(figure_height_css) +
+         std::to_string(workspace.screen->figure_height_css()) +
          R"(" loading="lazy" style="display: block; max-width: 900px; box-sizing: border-box; )"
          R"(border: 1px solid #8886; border-radius: 10px"></iframe>)";
 }
@@ -129,8 +131,9 @@ void choice_row(Workspace& workspace, Column& column, const std::string& name,
 
 void figure_part(Workspace& workspace, ShareState& state, Column& column) {
   const bool knows_site = !workspace.url_of("").empty();
+  column.heading(t("HTML for your page"));
   if (knows_site)
-    copy_row(workspace, column, "share.embed", figure_html(workspace, state));
+    copy_row(workspace, state, column, "share.embed", figure_html(workspace, state));
   else
     share_note(column, t("The HTML of a figure needs the address of a Netsplit site."));
   Column choices = preview_part(workspace, state, column);
@@ -139,7 +142,7 @@ void figure_part(Workspace& workspace, ShareState& state, Column& column) {
              state.theme);
   choices.heading(t("Preview"));
   choice_row(workspace, choices, "share.width", std::array{t("Laptop"), t("Phone")}, state.width);
-  share_note(choices, t("Paste the HTML into your page. The figure is live, and fits its column."));
+  share_note(choices, t("The figure is live, and fits the column of your page."));
   column.advance(std::max(0.f, choices.y() - column.y()));
 }
 
@@ -156,8 +159,8 @@ void picture_part(Workspace& workspace, ShareState& state, Column& column) {
 }
 
 void video_part(Workspace& workspace, Column& column) {
-  share_note(column, t("The video shows this screen from now on, and whatever you do in it. It is "
-                       "saved when you press Stop, or when a run that it has started pauses."));
+  share_note(column, t("The video shows this screen and whatever you do in it. The video is saved "
+                       "when you press Stop recording, or when playback pauses."));
   const ButtonLook look{.icon = Icon::play, .label = t("Record a video"), .loud = true};
   const Rect row = column.take(share_row_height(workspace));
   if (!button(workspace.controls, "share.record", {row.x, row.y, button_width(look), row.h}, look))
@@ -196,12 +199,17 @@ void share_overlay(Workspace& workspace, ShareState& state, float width, float h
   if (dialog.appears) {
     state.maker.note.clear();
     state.previewed.reset();
+    state.copied.clear();
     state.part = SharePart::figure;
     state.height = 0;
   }
   draw::text_in(ImGui::GetWindowDrawList(), dialog.title, Type::title, palette().text, t("Share"));
+  if (state.copied.empty() && workspace.host.copy_text) {  // opening the dialog has copied this
+    state.copied = workspace.screen->shared_text();
+    if (!workspace.shared_link.empty()) state.copied = workspace.url_of(workspace.shared_link);
+  }
   Column column(dialog.title.x, dialog.title.bottom() + px(4), dialog.title.w);
-  link_part(workspace, column);
+  link_part(workspace, state, column);
   if (!workspace.pending_seek) {
     choose_part(workspace, state, column);
     if (state.part == SharePart::figure) figure_part(workspace, state, column);

@@ -81,7 +81,7 @@ bool toast_bubble(Workspace& workspace, const Rect& canvas) {
   const Scene& scene = workspace;
   Controls& controls = workspace.controls;
   const double age_s = scene.now_s - scene.toast.born_s;
-  if (!scene.toast.is_shown(scene.now_s)) return false;
+  if (!scene.toast.is_shown(scene.now_s) || !scene.toast.is_drawn) return false;
   // The dialogue itself says that the link was copied.
   if (scene.overlay == Overlay::share && scene.toast.tone == Tone::good) return false;
   // A figure shows passing toasts in its title bar, and a video shows none.

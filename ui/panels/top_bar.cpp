@@ -52,15 +52,19 @@ class TopBarDrawing {
   // A toast would cover the picture, so it takes the place of the title for a moment.
   std::string draw_figure_head(const TopBar& bar) {
     const std::string_view open = t("Open full size");
-    const bool has_label = rect_.w >= px(560);
+    const std::string_view again = t("Start again");
+    const bool has_label = rect_.w >= px(640);
     const ButtonLook full{.icon = Icon::external,
                           .label = has_label ? open : "",
                           .tip = has_label ? "" : open,
                           .plain = true};
-    const ButtonLook restart{.icon = Icon::restart, .tip = t("Start again"), .plain = true};
+    const ButtonLook restart{.icon = Icon::undo,
+                             .label = has_label ? again : "",
+                             .tip = has_label ? "" : again,
+                             .plain = true};
     const bool has_buttons = !workspace_.is_picture;
     const Rect full_rect = take_right(has_buttons, width_of(full));
-    const Rect restart_rect = take_right(has_buttons, height_);
+    const Rect restart_rect = take_right(has_buttons, width_of(restart));
     if (bar.own_controls) right_ = bar.own_controls({left_, rect_.y, right_ - left_, rect_.h});
     const Toast& toast = workspace_.toast;
     const bool has_news =

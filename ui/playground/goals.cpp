@@ -36,7 +36,8 @@ bool GoalProgress::check(Workspace& workspace, const RunMoment& moment, const Li
     latest_ = {i, workspace.run_key(), workspace.timeline->cursor_step(), moment.now_us,
                workspace.compared_events.second};
     const std::string key = goal_key(workspace.scenario, i);
-    if (&original_playground(workspace) == &workspace.scenario || workspace.saved.has_read(key))
+    if (workspace.is_figure || &original_playground(workspace) == &workspace.scenario ||
+        workspace.saved.has_read(key))
       continue;
     workspace.saved.done.push_back(key);
     workspace.keep();

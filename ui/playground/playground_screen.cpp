@@ -235,7 +235,7 @@ bool PlaygroundScreen::restore(Workspace& workspace, LinkView& view) {
     exercise_->shows_answer = take_text(view, "answer").has_value();
   else
     story_.comparison.restore(workspace, view);
-  return true;
+  return workspace.is_playing() || !story_.comparison.is_busy();
 }
 
 void PlaygroundScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {

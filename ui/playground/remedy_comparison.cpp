@@ -13,6 +13,7 @@ namespace netsplit::ui {
 namespace {
 
 constexpr double replay_speedup = 2;
+constexpr Time replay_reach_s = 20;  // past the harm, within which it must recur
 
 // Where the user's latest series of faults begins. Without one, the last half minute counts.
 Time latest_faults_start_us(const Scene& scene) {
@@ -83,6 +84,7 @@ void RemedyComparison::follow(RunDocument& document, const Incident* harm) {
 void RemedyComparison::note_changed_run(RunDocument& document) {
   const bool has_other_settings = std::get<0>(run_) != document.generation();
   run_ = document.run_key();
+  shared_harm_us_ = 0;
   if (has_other_settings) {
     end_replay(document);
     since_us_ = latest_faults_start_us(document);
@@ -112,13 +114,13 @@ void RemedyComparison::open_trial(const Scene& scene) {
 
 // A replay needs the whole case before it can rewind to its beginning.
 void RemedyComparison::follow_trial(const Scene& scene) {
-  constexpr int budget_ms = 2;
+  const int budget_ms =
+      scene.is_playing() ? 2 : 40;  // a paused run has no animation to keep smooth
   constexpr std::uint64_t slice_steps = 64;
-  constexpr Time replay_reach_s = 20;  // past the harm, within which it must recur
   if (!trial_) return;
-  const Time goal_us = is_replaying_
-                           ? since_us_ + replay_reach_s * playback_second_us(scene.scenario)
-                           : scene.timeline->cursor_us();
+  const Time reach_us = since_us_ + replay_reach_s * playback_second_us(scene.scenario);
+  const Time goal_us =
+      is_replaying_ ? reach_us : std::max(scene.timeline->cursor_us(), shared_harm_us_);
   const FrameBudget budget(budget_ms);
   do is_busy_ = !trial_->follow(goal_us, slice_steps);
   while (is_busy_ && budget.has_time_after(slice_steps));
@@ -177,19 +179,32 @@ void RemedyComparison::describe(const Scene& scene, LinkView& view) const {
   if (!trial_ || !is_remedy_on(scene.scenario, scene.session())) return;
   const Outcomes* shown = outcomes(scene);
   view["trial"] = std::to_string(shown != nullptr ? since_us_ : scene.timeline->cursor_us());
-  if (shown != nullptr && shown->revealed_us != never_us)
-    view["revealed"] = std::to_string(shown->revealed_us);
+  if (shown == nullptr) return;
+  view["trial_end"] = std::to_string(shown->trial.to_us);
+  if (shown->revealed_us != never_us) view["revealed"] = std::to_string(shown->revealed_us);
+  if (is_replaying_) view["replay"] = "";
 }
 
-void RemedyComparison::restore(const Scene& scene, LinkView& view) {
+void RemedyComparison::restore(RunDocument& document, LinkView& view) {
   const std::optional<Time> since_us = take_number(view, "trial");
-  if (!since_us || !is_remedy_on(scene.scenario, scene.session())) return;
-  since_us_ = std::min(*since_us, scene.timeline->cursor_us());
+  if (!since_us || !is_remedy_on(document.scenario, document.session())) return;
+  const Time latest_us =
+      document.timeline->cursor_us() + 2 * replay_reach_s * playback_second_us(document.scenario);
+  since_us_ = std::min(*since_us, latest_us);
+  shared_harm_us_ = std::min(take_number(view, "trial_end").value_or(0), latest_us);
   shared_revealed_us_ = take_number(view, "revealed").value_or(never_us);
   outcomes_.reset();
   has_prevented_harm_ = false;
-  open_trial(scene);
+  open_trial(document);
   is_busy_ = true;
+  if (!take_text(view, "replay") || !trial_) return;
+  begin_replay(document);
+  has_rewound_ = true;
+}
+
+void RemedyComparison::begin_replay(RunDocument& document) {
+  document.set_speed(document.speed * replay_speedup);
+  document.live.is_replaying = is_replaying_ = true;
 }
 
 Status RemedyComparison::replay(RunDocument& document, const Incident& harm) {
@@ -201,8 +216,7 @@ Status RemedyComparison::replay(RunDocument& document, const Incident& harm) {
   outcomes_.reset();
   document.stop();
   document.live.plan = {};
-  document.set_speed(document.speed * replay_speedup);
-  document.live.is_replaying = is_replaying_ = true;
+  begin_replay(document);
   has_rewound_ = false;
   return Done{};
 }

@@ -49,7 +49,7 @@ class RemedyComparison {
 
   // A link says only which faults the outcomes are about. The receiver runs the trial again.
   void describe(const Scene& scene, LinkView& view) const;
-  void restore(const Scene& scene, LinkView& view);
+  void restore(RunDocument& document, LinkView& view);
 
   // Switches the remedy on, and plays this harm again. Errors: as switch_remedy.
   Status replay(RunDocument& document, const Incident& harm);
@@ -61,11 +61,13 @@ class RemedyComparison {
   void follow_trial(const Scene& scene);
   void show_case(const Scene& scene);
   void follow_sides(const Scene& scene);
+  void begin_replay(RunDocument& document);
   void follow_replay(RunDocument& document);
 
   OpenRun::RunKey run_{0, -1, 0};
   Time since_us_ = 0;                   // the trial ignores earlier harm
   Time shared_revealed_us_ = never_us;  // when the sender of a link first saw the verdict
+  Time shared_harm_us_ = 0;  // the sender saw the harm by then, which may be after the cursor
   std::optional<RemedyTrial> trial_;
   std::unique_ptr<Outcomes> outcomes_;
   bool is_case_shown_ = false;     // `outcomes_` are those of `trial_`

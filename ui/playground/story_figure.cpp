@@ -34,11 +34,17 @@ FigureCaption story_caption(const Workspace& workspace, const Story& story) {
 std::optional<StageAction> figure_move(const Workspace& workspace, const Story& story) {
   std::optional<StageAction> move = next_move(workspace, story);
   const Outcomes* outcomes = story.comparison.outcomes(workspace);
-  const bool has_ended = outcomes != nullptr && outcomes->trial.verdict == TrialVerdict::held;
+  const bool has_ended = (outcomes != nullptr && outcomes->trial.verdict == TrialVerdict::held) ||
+                         (move && move->name == "status.setting" &&
+                          is_remedy_on(workspace.scenario, workspace.session()));
   const bool is_waiting = move && move->name == "status.continue";  // the play button does that
   if (has_ended && !workspace.scenario.playground->suggestions.empty())
     return StageAction{"suggestion.0", suggestion_label(workspace, 0), "suggestion:0"};
-  return is_waiting ? std::nullopt : move;
+  if (move && !is_waiting) return move;
+  for (const StageAction& other : other_moves(workspace, story, move)) {
+    if (other.name != "status.continue") return other;
+  }
+  return std::nullopt;
 }
 
 std::string draw_story_controls(Workspace& workspace, const Story& story, const FigurePlaces& at) {

@@ -236,14 +236,14 @@ void SpaceTimeDrawing::find_emphasised(const Scene& scene) {
 
 // Unless the step says where, the axis begins shortly before the first message, so that the events
 // are spread out.
-void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& rect) {
+void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& rect, Time end_us) {
   constexpr EventIndex events_searched = 256;
   const Trace& trace = scene.timeline->trace();
   constexpr double live_window_s = 10;  // of playback
   const std::vector<LessonStep>& lesson = scene.scenario.lesson;
   const Time first_step_us = scene.is_live() || lesson.empty() ? 0 : lesson.front().at_us;
-  auto now_us =
-      static_cast<double>(std::max({scene.timeline->cursor_us(), first_step_us, Time{100}}));
+  auto now_us = static_cast<double>(
+      std::max({scene.timeline->cursor_us(), first_step_us, end_us, Time{100}}));
   double first_us = 0;
   for (EventIndex i = trace.first(); i < std::min(trace.size(), events_searched); ++i) {
     if (trace[i].kind != EventKind::send) continue;

@@ -25,7 +25,8 @@ class SpaceTimeDrawing {
   // Requires: arranged.
   void draw(const Scene& scene, Surface surface);
   // Arranges and draws the run up to the cursor, without the lab's flags and scrubber.
-  void draw_lesson(Scene& scene, Surface surface, const Rect& rect);
+  // The axis reaches at least to `end_us`.
+  void draw_lesson(Scene& scene, Surface surface, const Rect& rect, Time end_us = 0);
   // The same for a period of a live run, as a playground's picture.
   void draw_excerpt(Scene& scene, Surface surface, const Rect& rect, Time from_us, Time to_us);
   // The event with a timestamp that was last drawn within `reach` of the point, or no_event.

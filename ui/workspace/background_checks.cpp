@@ -230,7 +230,8 @@ void save_finding(Workspace& workspace, std::size_t index) {
   if (finding == nullptr || finding->scenario.empty())
     return workspace.say_toast(phrase("There is no such result to show."), Tone::bad);
   const Scenario& searched = workspace.checker.task(workspace.checker.shown).request.scenario;
-  std::string name = file_stem_of(searched) + "-" + finding->name.english() + ".json";
+  std::string name = (searched.id.empty() ? file_stem_of(searched.title) : searched.id) + "-" +
+                     finding->name.english() + ".json";
   for (char& c : name) {
     if (c == ' ' || c == '_') c = '-';
     if (c == '/' || c == '\\' || static_cast<unsigned char>(c) < 0x20) c = '-';

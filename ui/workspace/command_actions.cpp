@@ -305,13 +305,12 @@ Status record(Workspace& w, std::string_view argument) {
   if (!w.host.record)
     return Error{phrase(
         "Video export needs a browser. Use \"netsplit draw --frames\" to export single frames.")};
-  const bool plays =
-      works_on(w.screen->kind(), "play") && !w.stage.is_code_beside_result && !w.sequence.is_open;
+  const bool plays = works_on(w.screen->kind(), "play") && !w.stage.is_code_beside_result &&
+                     !w.sequence.is_open && !holds_up(w, step_index(w));
   if (plays && w.over()) w.seek_time(0);
   if (plays) w.play(true);
-  if (plays && !w.is_playing()) return Done{};
   w.host.record(true);
-  w.filming = plays ? Filming::until_paused : Filming::until_stopped;
+  w.filming = plays && w.is_playing() ? Filming::until_paused : Filming::until_stopped;
   return Done{};
 }
 
@@ -376,6 +375,8 @@ Status embed(Workspace& w, std::string_view argument) {
   w.hints.shown = false;
   w.embedded = true;
   w.is_figure = argument == "figure";
+  if (w.is_figure)
+    w.reading_pace = ReadingPace::off;  // a figure has no countdown to explain a wait
   w.awaits_figure = w.is_figure && !w.run_screen;
   if (!w.is_figure && w.screen->kind() == ScreenKind::playground && !w.has_exercise())
     w.go_to(to::Lab{});

@@ -159,6 +159,8 @@ void press_keys(Workspace& workspace, bool control) {
 void Workspace::command(std::string_view name, std::string_view argument) {
   split_call(name, argument);
   touched_s = now_s;
+  // The editor sends `handler` by itself, and a link opens paused anyway.
+  if (!works_on(ScreenKind::home, name) && name != "handler" && name != "pause") cancel_arrival();
   if (const std::optional<Status> done = screen->command(*this, name, argument)) {
     if (!*done) say_toast(done->error_phrase(), Tone::bad);
     return;

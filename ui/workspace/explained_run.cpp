@@ -100,6 +100,10 @@ void follow_sequence(Workspace& workspace) {
     // Editing the code discards a finding. The user's own run would then look like its repair.
     sequence.needs_violation = sequence.is_of_finding && workspace.found_from() < 0;
   }
+  // A lesson may have withheld the violation when the diagram was opened.
+  if (sequence.explanation && sequence.explanation->property.empty() &&
+      explained_violation(workspace) != nullptr)
+    sequence.explanation.reset();
   if (sequence.explanation || !reach_explained_event(workspace)) return;
   if (std::exchange(sequence.needs_violation, false) && explained_violation(workspace) == nullptr) {
     sequence.is_open = false;

@@ -8,10 +8,9 @@
 
 namespace netsplit::ui {
 
-std::string file_stem_of(const Scenario& scenario) {
-  if (!scenario.id.empty()) return scenario.id;
+std::string file_stem_of(std::string_view title) {
   std::string stem;
-  for (const char c : scenario.title) {
+  for (const char c : title) {
     const auto letter = static_cast<unsigned char>(c);
     if (std::isalnum(letter) != 0)
       stem += static_cast<char>(std::tolower(letter));
@@ -20,6 +19,16 @@ std::string file_stem_of(const Scenario& scenario) {
   }
   while (!stem.empty() && stem.back() == '-') stem.pop_back();
   return stem.empty() ? "scenario" : stem;
+}
+
+// The open run may be a finding or a replay beside the design that the screen is about.
+std::string Workspace::file_stem() const {
+  if (is_page(screen->kind()))
+    return file_stem_of(screen_title.empty() ? "netsplit" : screen_title);
+  if (!scenario.id.empty()) return scenario.id;
+  const bool is_design = screen->kind() == ScreenKind::design;
+  return file_stem_of(is_design ? request_for(*this, JobKind::verify).scenario.title
+                                : scenario.title);
 }
 
 void Workspace::ask_for_file() {

@@ -198,7 +198,8 @@ bool Playback::pass_link() {
     const bool good = compared.outcome == Reproduction::reproduced;
     const bool bad = compared.outcome == Reproduction::differs;
     const Phrase dropped = dropped_parts_text(*goal.compared);
-    // The reader of another page cares only about a mismatch.
+    // A match is no news, so it covers nothing, and a frame in another page does not even announce
+    // it.
     if (!embedded || bad || !dropped.empty()) {
       say_toast(dropped.empty() ? compared.sentence : compared.sentence + " " + dropped,
                 good  ? Tone::good
@@ -206,6 +207,7 @@ bool Playback::pass_link() {
                       : Tone::plain);
       toast.stays = bad || !dropped.empty();
       toast.offers_verify = bad && !embedded;
+      toast.is_drawn = !good || toast.stays;
     }
     const bool names_moment = goal.to_us > 0 || goal.to_step >= 0;
     if (const PropertyState* found = names_moment ? nullptr : counterexample_of(*this))

@@ -131,6 +131,8 @@ class Screen {
                            std::string_view /*field*/) {}
   virtual EditorStatus editor_status(const Workspace& /*workspace*/) const { return {}; }
 
+  // A figure has this height at every width, because a frame cannot resize itself.
+  virtual int figure_height_css() const { return 600; }
   // A saved picture shows the run's own diagrams, and not the screen's figure.
   virtual bool is_pictured_as_run() const { return false; }
   // The variants that are drawn beside the run, for a saved picture.

@@ -59,10 +59,13 @@ void Workspace::begin_arrival(ShareLink link) {
 
 // The host keeps the address that it has, with the run's hash, until the screen changes.
 void Workspace::continue_arrival() {
-  if (!arrival) return;
-  if (!screen->restore(*this, arrival->view)) return;
-  arrival.reset();
-  keep_address();
+  std::optional<Arrival> current =
+      std::exchange(arrival, std::nullopt);  // restore() gives commands
+  if (!current) return;
+  if (screen->restore(*this, current->view))
+    keep_address();
+  else
+    arrival = std::move(current);
 }
 
 void Workspace::cancel_arrival() {

@@ -26,6 +26,7 @@ struct Toast {
   double born_s = -1e9;
   bool stays = false;  // until it is dismissed, as a warning about a link does
   bool offers_verify = false;
+  bool is_drawn = true;  // otherwise only screen readers and scripts get it
   std::string text() const;
   bool is_shown(double now_s) const {
     return !message.empty() && (stays || now_s - born_s <= toast_life_s);

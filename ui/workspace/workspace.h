@@ -21,11 +21,8 @@
 
 namespace netsplit::ui {
 
-// A figure has this height at every width, because a frame cannot resize itself.
-inline constexpr int figure_height_css = 600;
-
 // "The lock that lies" becomes "the-lock-that-lies".
-std::string file_stem_of(const Scenario& scenario);
+std::string file_stem_of(std::string_view title);
 
 enum class Filming : std::uint8_t { off, until_paused, until_stopped };
 
@@ -125,7 +122,7 @@ struct Workspace : RunDocument {
   Status copy_picture();
   // Under this name, or where a person then says.
   void save_bytes(const std::string& name, const std::string& bytes);
-  std::string file_stem() const { return file_stem_of(scenario); }
+  std::string file_stem() const;
 
   // The address with the run's hash. This simulates as much as the hash needs at once, whereas
   // share() takes as many frames as necessary, and then copies the link.
@@ -138,11 +135,9 @@ struct Workspace : RunDocument {
   // Opens what a frame in another page shows in a tab of its own.
   void open_full_size() const;
   void stop_filming();
-  // The host's code editor must not be shown: it would hide a dialog, and a video cannot include
+  // The host's code editor must not be shown: it would hide a dialog, and a picture cannot include
   // it.
-  bool covers_editor() const {
-    return overlay != Overlay::none || filming != Filming::off || is_recording_screen();
-  }
+  bool covers_editor() const { return overlay != Overlay::none || is_recording_screen(); }
 
   // Experiments are then told and found in that language too; a page may have to fetch their texts.
   void speak(Language language);

@@ -227,8 +227,10 @@ function show_opened(takes_focus = true) {
 function open_current() {
   const source = Module.ccall('page_code', 'string');
   const record = current_entry() === seen_entry ? undefined : record_of(current_entry());
-  if (source && netsplit.framing === 'figure' && !challenge) {
-    take(source);  // a figure that starts again discards the reader's text
+  if (source && running && netsplit.framing === 'figure' && !challenge) {
+    running = source;
+    refusal = '';
+    rewrite(view, source);  // a figure has started again, and Undo brings the reader's text back
   } else if (source && record && (record.id !== design.id || source !== running)) {
     if (edited) keep();
     take(source, designs.find(record.id) ?? { id: record.id });
