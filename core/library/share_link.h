@@ -18,8 +18,8 @@ inline constexpr std::int64_t share_link_encoded_max = 32 << 10;
 inline constexpr std::int64_t share_link_decoded_max = 64 << 10;
 inline constexpr std::size_t compared_runs_max = 3;
 
-// What the sender's screen showed besides the run and the moment, such as the selected node. Only
-// the window reads it, and it ignores any entry that it does not know or that does not fit.
+// The state of the screen besides the run and the moment, such as the selected node. Only the
+// window reads it, and it ignores any entry that it does not know or that does not fit.
 using LinkView = std::map<std::string, std::string, std::less<>>;
 
 struct ShareLink {
