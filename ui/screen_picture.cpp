@@ -8,6 +8,7 @@
 
 #include "ui/panels/panels.h"
 #include "ui/run_picture.h"
+#include "ui/workspace/lesson_player.h"
 
 namespace netsplit::ui {
 namespace {
@@ -27,6 +28,8 @@ void draw_figure_notice(Workspace& workspace, ImVec2 size) {
 picture::Picture record_window(Workspace& workspace, ImVec2 size,
                                const std::function<void()>& prepare) {
   const ViewState view = workspace;
+  LessonState lesson = workspace.lesson;
+  Withheld withheld = workspace.withheld;
   Controls controls = std::exchange(workspace.controls, {});
   workspace.controls.touch = controls.touch;
   workspace.overlay = Overlay::none;
@@ -40,6 +43,8 @@ picture::Picture record_window(Workspace& workspace, ImVec2 size,
     if (item.name.empty()) drawn.description += (drawn.description.empty() ? "" : " ") + item.label;
   }
   workspace.controls = std::move(controls);
+  workspace.lesson = std::move(lesson);
+  workspace.withheld = std::move(withheld);
   static_cast<ViewState&>(workspace) = view;
   return drawn;
 }
@@ -50,6 +55,12 @@ picture::Picture record_figure(Workspace& workspace, float width_css, int height
     workspace.embedded = workspace.is_figure = true;
     workspace.is_picture = is_picture;
     workspace.toast = {};
+    if (is_picture) return;
+    // A figure opens a challenge without its editor, and does not wait at a task in the lab.
+    if (workspace.screen->kind() == ScreenKind::challenge) workspace.stage.has_code_editor = false;
+    if (workspace.stage.follows_lesson()) return;
+    workspace.lesson.cursor_us = -1;
+    follow_lesson(workspace);
   });
 }
 

@@ -170,7 +170,7 @@
     document.body.classList.add('guest');
     set_entered(false);
     text_view.inert = true;
-    addEventListener('keydown', (event) => { if (event.key === 'F6') text_view.inert = false; }, true);
+    window.addEventListener('keydown', (event) => { if (event.key === 'F6') text_view.inert = false; }, true);
     canvas.addEventListener('focus', () => { text_view.inert = true; });
     addEventListener('pointerdown', () => set_entered(true), true);
     addEventListener('blur', () => {

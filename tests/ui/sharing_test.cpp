@@ -251,6 +251,23 @@ TEST_CASE(
   }
 }
 
+TEST_CASE("sharing: the preview has the words of the figure that the reader gets") {
+  const std::vector<std::vector<std::string>> paths{
+      {"open:raft-partition", "end"}, {"code:checkout"}, {"open:lock-gc-pause", "compare", "end"}};
+  for (const std::vector<std::string>& commands : paths) {
+    CAPTURE(commands.front());
+    BrowserTab sender(1366, 768);
+    for (const std::string& command : commands) sender.command(command);
+    sender.rest();
+    const std::string link = sender.share();
+    const std::string preview = sender.workspace().draw_figure(720).description;
+    const OtherBrowser other;
+    BrowserTab figure(720, 600, link, true);
+    figure.rest();
+    CHECK(preview == figure.workspace().draw_figure(720).description);
+  }
+}
+
 TEST_CASE("figure: only a mismatch covers the picture, and no key leaves the screen") {
   BrowserTab sender(1366, 768);
   sender.command("open:lock-gc-pause");

@@ -1,4 +1,5 @@
 // Figures in an article on another origin: their keyboard, storage, still pictures and WebGL contexts.
+/* global netsplit */
 import assert from 'node:assert/strict';
 import { colour_count, laboratory } from './browser.mjs';
 import { serve_post } from './post.mjs';

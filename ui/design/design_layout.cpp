@@ -170,6 +170,8 @@ void DesignScreen::draw(Workspace& workspace, const Rect& window) {
     LabScreen::draw(workspace, window);
   } else {
     const bool is_narrow = window.w < px(workspace.is_figure ? 960 : 700);
+    // Two columns have no current tab, so the preview needs the one that restore() would choose.
+    if (!is_narrow && workspace.overlay == Overlay::share) shows_code_tab_ = !has_result();
     workspace.places = {};
     workspace.places.form = is_narrow ? Form::narrow : Form::wide;
     workspace.places.top = {window.x, window.y, window.w, top_bar_height()};

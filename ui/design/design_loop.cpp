@@ -161,7 +161,7 @@ void DesignLoop::return_to_code(Workspace& workspace) {
   workspace.leave_found();
   if (own != declared) {
     const Phrase code_error = workspace.code_error;
-    if (workspace.replace_run(declared, true) && !is_finding)
+    if (workspace.replace_run(declared, true) && !is_finding && !workspace.is_figure)
       workspace.say_toast(
           phrase("The scenario in the code has replaced this run. Undo brings it back."));
     workspace.code_error = code_error;

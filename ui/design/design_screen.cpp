@@ -236,8 +236,7 @@ bool DesignScreen::restore(Workspace& workspace, LinkView& view) {
   if (const auto page = take_text(view, "page"); page == "verdict" || page == "comparison")
     (void)show(workspace, *page);
   if (!restore_sequence_step(workspace, view)) return false;
-  const bool has_result = state_.finding || state_.verdict;
-  shows_code_tab_ = take_text(view, "tab").value_or(has_result ? "result" : "code") == "code";
+  shows_code_tab_ = take_text(view, "tab").value_or(has_result() ? "result" : "code") == "code";
   return true;
 }
 

@@ -40,6 +40,7 @@ class DesignScreen : public LabScreen {
   TopBar location(const Workspace& workspace) const override;
   float own_controls(Workspace& workspace, const Rect& room) override;
 
+  bool has_result() const { return state_.finding || state_.verdict; }
   bool shows_failing_run() const;
   Status show(Workspace& workspace, std::string_view what);
   void show_run(Workspace& workspace);

@@ -31,7 +31,8 @@ std::optional<FigureCaption> violation_caption(const Scene& scene) {
 FigureCaption run_caption(Scene& scene, bool is_compared) {
   const Scenario& scenario = scene.scenario;
   if (const auto violation = violation_caption(scene); violation && !is_compared) return *violation;
-  if (const LessonStep* step = step_told(scene); step != nullptr && !is_compared) {
+  const LessonStep* step = step_told(scene);
+  if (step != nullptr && !is_compared && step->at_us <= scene.timeline->cursor_us()) {
     return {{},
             std::string(translated(scenario, step->title)),
             std::string(translated(scenario, step->text))};
