@@ -15,6 +15,10 @@
 
 namespace netsplit::ui {
 
+inline bool has_trial(nlohmann::json story) {
+  return story["trial"].is_string() && !story["trial"].get<std::string>().empty();
+}
+
 // A browser tab: the window, its history, its storage, and an editor that hands over templates.
 class BrowserTab {
  public:
@@ -150,7 +154,7 @@ inline nlohmann::json scene_of(BrowserTab& tab) {
   if (screen != "lesson" && screen != "challenge")
     scene["node"] = tab.workspace().selected_node.value;
   scene["trial"] = seen["playground"]["trial"];
-  if (scene["trial"] != "") scene["headline"] = seen["playground"]["headline"];
+  if (has_trial(seen["playground"])) scene["headline"] = seen["playground"]["headline"];
   for (const char* key : {"shown", "result", "solved"}) scene[key] = seen["challenge"][key];
   return scene;
 }

@@ -119,7 +119,9 @@ class RandomWalk {
     const std::string screen = tab_.screen();
     const std::string time = std::to_string(below(9'000'000));
     const std::string row = std::to_string(1 + below(5));
-    const auto choose = [&](std::vector<std::string> commands) { tab_.command(one_of(commands)); };
+    const auto choose = [&](const std::vector<std::string>& commands) {
+      tab_.command(one_of(commands));
+    };
     if (screen == "playground") {
       choose({"next_move", "next_move", "suggestion:0", "replay", "remedy:on", "rewind", "play"});
       tab_.window().frames(static_cast<int>(below(below(2) == 0 ? 150 : 20)), 0.1);

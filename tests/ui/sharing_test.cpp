@@ -91,7 +91,7 @@ TEST_CASE("sharing: every playground's comparison arrives, and its saved picture
   for (const Scenario& playground : playgrounds()) {
     CAPTURE(playground.id);
     BrowserTab tab(1366, 768, "#" + playground.id);
-    for (int move = 0; move < 4 && playground_play::story_of(tab.window())["trial"] == ""; ++move) {
+    for (int move = 0; move < 4 && !has_trial(playground_play::story_of(tab.window())); ++move) {
       playground_play::next_label(tab.window());
       if (playground_play::main_button(tab.window()) == "status.next") break;
       tab.command("next_move");
@@ -99,7 +99,7 @@ TEST_CASE("sharing: every playground's comparison arrives, and its saved picture
     }
     tab.command("pause");
     check_shared(tab, 1366, 768);
-    if (playground_play::story_of(tab.window())["trial"] == "") continue;
+    if (!has_trial(playground_play::story_of(tab.window()))) continue;
     ++comparisons;
     tab.settle();
     const std::string picture = tab.window().app->picture();
