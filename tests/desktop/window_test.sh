@@ -12,7 +12,7 @@ protocol() { printf 'export const title = "%s";\nexport class Node {}\n' "$1"; }
 has_shared_title() {
   xdotool mousemove --window "$window" 610 24 sleep 0.3 click 1 sleep 0.5 key Escape  # Share
   xclip -selection clipboard -o >link.txt 2>/dev/null
-  grep -q '^https://example.org/lab/#v1\.' link.txt &&
+  grep -q '^https://example.org/lab/#/design/v1\.' link.txt &&
     "$netsplit" "$(cat link.txt)" --size 300x300 --mirror | grep -q "\"$1\""
 }
 
@@ -31,6 +31,7 @@ xclip -selection clipboard <link.txt >/dev/null 2>&1
 control v
 eventually "a pasted URL is opened" is_titled Reloaded
 
+xdotool mousemove --window "$window" 500 24 sleep 0.3 click 1 sleep 0.5  # Break it by hand
 keys n x Return
 eventually "a crash is an unsaved change" is_titled '*Reloaded'
 control q
