@@ -24,11 +24,15 @@
     else holder.replaceChildren();
   };
 
+  function is_stored_offline() {
+    try { return Boolean(navigator.serviceWorker?.controller); } catch { return false; }  // the browser may deny access
+  }
+
   // A visitor who has been here before returns to the last run, and has the program in the cache.
   function name_of_still() {
     const is_home = ['', '#/'].includes(location.hash);
     if (netsplit.framing === 'figure') return new URLSearchParams(location.search).get('still') ?? location.hash.slice(1).split('/')[0];
-    const is_first_visit = !netsplit.kept() && !navigator.serviceWorker?.controller;
+    const is_first_visit = !netsplit.kept() && !is_stored_offline();
     return !netsplit.framing && is_home && is_first_visit && netsplit.language === 'en' ? 'home' : '';
   }
 

@@ -52,7 +52,6 @@ lab.test('from New protocol to a link that somebody else reproduces', async (at)
   await other.started();
   await other.shows((state) => /^Reproduced/.test(state.toast), 'it is the same run');
   assert.equal(await other.page.locator('#mirror-code').getAttribute('hidden'), null, 'it says that it holds code');
-  await other.press('code.open');
   await says(other, '.cm-line', 'served = 1');
 }, options);
 

@@ -56,6 +56,7 @@ lab.test('a link pasted into the page, or put into its address, is opened', asyn
   const before = await at.page.evaluate(() => netsplit.mirror().scenario.id);
   await at.page.evaluate(() => { location.hash = '#lock-clock-jump'; });
   await at.shows((state) => state.scenario.id === 'lock-clock-jump', 'the address is followed');
+  await at.command('open', 'lock-clock-jump');  // in the lab, whose links have a trace hash
   await at.command('share');
   const link = await at.until(() => at.page.evaluate(() => location.hash.startsWith('#v1.') && location.href), 'it has a link');
   await at.command('open', before);
@@ -84,11 +85,11 @@ const bad_links = {
 for (const [kind, make] of Object.entries(bad_links)) {
   lab.test(`a link that is ${kind} gets one sentence, and the work that is open stays`, async (at) => {
     await run_with_a_cut(at);
-    const unshared = await at.page.evaluate(() => location.hash);
-    await at.command('share');
-    const good = await at.until(() => at.page.evaluate((before) => location.hash !== before && location.hash, unshared),
-      'the run has a link with its hash');
     await at.command('seek', 4_000_000);
+    await at.page.evaluate(() => { netsplit.copy = (text) => { netsplit.copied = text; }; });
+    await at.command('share');
+    const good = new URL(await at.until(() => at.page.evaluate(() => netsplit.copied), 'the link is copied')).hash;
+    await at.until(() => at.page.evaluate((hash) => location.hash === hash, good), 'the address has the link');
     const bad = make(good);
     await at.page.evaluate((hash) => { location.hash = hash; }, bad);
     const state = await at.shows((seen) => seen.toast_tone === 'bad', 'a sentence says why');

@@ -46,7 +46,7 @@ lab.test('Mermaid draws the copied diagram, and shows awkward names and values a
   await at.page.evaluate(() => { netsplit.copy = (text) => { netsplit.copied = text; }; });
   await at.press('sequence.copy');
   const markdown = await at.until(() => at.page.evaluate(() => netsplit.copied), 'the Markdown is copied');
-  assert.ok(markdown.includes(`(<${at.url}#v1.`));
+  assert.ok(markdown.includes(`(<${at.url}#/design/v1.`));
   const blank = await at.context.newPage();
   await blank.addScriptTag({ content: readFileSync(createRequire(import.meta.url).resolve('@mermaid-js/tiny/dist/mermaid.tiny.js'), 'utf8') });
   const texts = await blank.evaluate(async (diagram) => {
