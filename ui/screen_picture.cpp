@@ -30,6 +30,7 @@ picture::Picture record_window(Workspace& workspace, ImVec2 size,
   const ViewState view = workspace;
   LessonState lesson = workspace.lesson;
   Withheld withheld = workspace.withheld;
+  StageOptions stage = workspace.stage;
   Controls controls = std::exchange(workspace.controls, {});
   workspace.controls.touch = controls.touch;
   workspace.overlay = Overlay::none;
@@ -45,6 +46,7 @@ picture::Picture record_window(Workspace& workspace, ImVec2 size,
   workspace.controls = std::move(controls);
   workspace.lesson = std::move(lesson);
   workspace.withheld = std::move(withheld);
+  workspace.stage = std::move(stage);
   static_cast<ViewState&>(workspace) = view;
   return drawn;
 }

@@ -268,6 +268,13 @@ TEST_CASE("sharing: the preview has the words of the figure that the reader gets
   }
 }
 
+TEST_CASE("sharing: the preview of a challenge leaves the sender's editor open") {
+  BrowserTab tab(1366, 768, "#fix-double-charge");
+  tab.workspace().screen->show_editor(tab.workspace(), true);
+  (void)tab.share();
+  CHECK(tab.workspace().stage.has_code_editor);
+}
+
 TEST_CASE("figure: only a mismatch covers the picture, and no key leaves the screen") {
   BrowserTab sender(1366, 768);
   sender.command("open:lock-gc-pause");
