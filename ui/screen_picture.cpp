@@ -31,6 +31,7 @@ picture::Picture record_window(Workspace& workspace, ImVec2 size,
   LessonState lesson = workspace.lesson;
   Withheld withheld = workspace.withheld;
   StageOptions stage = workspace.stage;
+  const NodeId selected_node = workspace.selected_node;  // a lesson's step may select another
   Controls controls = std::exchange(workspace.controls, {});
   workspace.controls.touch = controls.touch;
   workspace.overlay = Overlay::none;
@@ -47,6 +48,7 @@ picture::Picture record_window(Workspace& workspace, ImVec2 size,
   workspace.lesson = std::move(lesson);
   workspace.withheld = std::move(withheld);
   workspace.stage = std::move(stage);
+  workspace.selected_node = selected_node;
   static_cast<ViewState&>(workspace) = view;
   return drawn;
 }
