@@ -49,18 +49,12 @@ class VerifyProgress {
   std::set<std::string> announced_;
 };
 
-// The search knows neither the file's name nor how much detail the reader wants.
-void explain_as_asked(const VerifyOptions& options, const std::string& what, VerifyReport& report) {
-  ExplainOptions asked;
-  if (options.every_message) asked.detail = ExplainOptions::Detail::every_message;
+VerifyRequest request_for(const VerifyOptions& options, const std::string& what) {
+  VerifyRequest request = options.request;
+  request.explains_every_message = options.every_message;
   if (what.ends_with(".js") || what.ends_with(".mjs"))
-    asked.file = what.substr(what.find_last_of("/\\") + 1);
-  for (VerifiedProperty& property : report.properties) {
-    if (!property.counterexample || (!options.every_message && asked.file.empty())) continue;
-    Counterexample& found = *property.counterexample;
-    found.explanation =
-        explain_run(*make_session(found.found.scenario.setup).value(), property.name, asked);
-  }
+    request.file = what.substr(what.find_last_of("/\\") + 1);
+  return request;
 }
 
 VerifyReport with_full_urls(VerifyReport report, const std::string& page) {
@@ -134,11 +128,10 @@ Result<Verification> run_verification(const VerifyOptions& options, const std::s
                                       Scenario scenario, const SearchControl& control) {
   VerifyProgress progress(!options.watch);
   Result<VerifyReport> report = verify_scenario(
-      scenario, options.request, control,
+      scenario, request_for(options, what), control,
       [&](const VerifyReport& so_far) { progress.show(so_far, control.elapsed_ms()); });
   if (!report) return report.failure();
   Verification done{what, std::move(scenario), std::move(report).value(), control.elapsed_ms(), {}};
-  explain_as_asked(options, what, done.report);
   done.warnings = warning_lines(what, done.scenario.setup);
   return done;
 }

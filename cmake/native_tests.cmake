@@ -82,12 +82,14 @@ find_program(NPM npm NO_CACHE)
 if(NODE AND NPM)
   add_test(NAME designs/parser COMMAND ${CMAKE_COMMAND} -D NPM=${NPM} -P ${PROJECT_SOURCE_DIR}/cmake/npm_ci.cmake
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/designs)
-  netsplit_program_test(designs/mutants_test netsplit
-    ${CMAKE_COMMAND} -E env NETSPLIT=$<TARGET_FILE:netsplit> ${NODE} tests/designs/mutants_test.mjs)
   set_tests_properties(designs/parser PROPERTIES LABELS designs FIXTURES_SETUP designs_parser)
-  set_tests_properties(designs/mutants_test PROPERTIES FIXTURES_REQUIRED designs_parser)
+  foreach(name mutants_test rewrites_test)
+    netsplit_program_test(designs/${name} netsplit
+      ${CMAKE_COMMAND} -E env NETSPLIT=$<TARGET_FILE:netsplit> ${NODE} tests/designs/${name}.mjs)
+    set_tests_properties(designs/${name} PROPERTIES FIXTURES_REQUIRED designs_parser)
+  endforeach()
 else()
-  netsplit_skipped_test(designs/mutants_test "this test needs Node and npm")
+  netsplit_skipped_test(designs/all "these tests need Node and npm")
 endif()
 netsplit_shell_tests(maelstrom maelstrom_programs $<TARGET_FILE:netsplit>)
 # The longest tests begin first, so that every processor is busy until the end.

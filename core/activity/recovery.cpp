@@ -210,4 +210,46 @@ Recovery await_recovery(Session& run, std::size_t property, Patience patience,
   return RecoveryWait(run, property, patience, should_stop).decide();
 }
 
+bool run_to_verdict(Session& run, std::size_t property, const std::function<bool()>& should_stop) {
+  constexpr std::uint64_t steps_per_check = 16;
+  const auto is_violated_for_good = [&] {
+    const PropertyState& state = run.properties()[property];
+    return state.kind == PropertyKind::always && state.standing == PropertyStatus::violated;
+  };
+  while (!is_violated_for_good() && run.ending() == Ending::running && run.step_unrecorded()) {
+    if (run.steps() % steps_per_check == 0 && should_stop()) return false;
+  }
+  return true;
+}
+
+RunOutcome judge_run(Session& run, std::size_t property, const std::function<bool()>& should_stop,
+                     Patience patience) {
+  if (!run_to_verdict(run, property, should_stop)) return RunOutcome::unfinished;
+  const PropertyState& state = run.properties()[property];
+  if (state.standing == PropertyStatus::open) return RunOutcome::undecided;
+  if (state.standing == PropertyStatus::holds) return RunOutcome::satisfied;
+  if (state.kind != PropertyKind::finally) return RunOutcome::violated;
+  switch (await_recovery(run, property, patience, should_stop)) {
+    case Recovery::recovered:
+      return RunOutcome::satisfied;
+    case Recovery::stalled:
+      return RunOutcome::violated;
+    case Recovery::failed:
+    case Recovery::too_many_steps:
+      return RunOutcome::undecided;
+    case Recovery::too_late:
+    case Recovery::interrupted:
+      break;
+  }
+  return RunOutcome::unfinished;
+}
+
+std::size_t place_of_property(const Session& run, std::string_view name) {
+  const std::vector<PropertyState>& states = run.properties();
+  const auto found = std::find_if(states.begin(), states.end(),
+                                  [&](const PropertyState& one) { return one.name == name; });
+  NETSPLIT_ASSERT(found != states.end());
+  return static_cast<std::size_t>(found - states.begin());
+}
+
 }  // namespace netsplit::check

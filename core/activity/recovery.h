@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <string_view>
 
 #include "core/run/session.h"
 
@@ -30,6 +31,26 @@ enum class Patience : std::uint32_t { shrinking = 200, sweep = 2'000, verdict = 
 // Requires: the run has ended, and violates the liveness property with this index.
 Recovery await_recovery(Session& run, std::size_t property, Patience patience,
                         const std::function<bool()>& should_stop = {});
+
+enum class RunOutcome : std::uint8_t {
+  satisfied,
+  violated,
+  undecided,   // a limit on the steps or an error in a handler has prevented a verdict
+  unfinished,  // the caller's time has run out, or the run waits for too long
+};
+
+// Continues the run to its end, or to the violation if the property is a safety property. Returns
+// false if it was stopped.
+bool run_to_verdict(Session& run, std::size_t property, const std::function<bool()>& should_stop);
+
+// Every search, replay and shrinker asks this function whether a run violates a property. It
+// finishes the run, and continues it while a liveness property may still become true. An outcome
+// with less than the full patience is provisional.
+RunOutcome judge_run(Session& run, std::size_t property, const std::function<bool()>& should_stop,
+                     Patience patience = Patience::verdict);
+
+// The index of the property. Requires: the run has it.
+std::size_t place_of_property(const Session& run, std::string_view name);
 
 // When everything that is pending now has been due.
 Time end_of_round_us(const Session& run);

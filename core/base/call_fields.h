@@ -38,4 +38,12 @@ inline constexpr std::string_view lines = "_#lines";
 
 inline constexpr std::array of_node{numbers, pending, ids, memories, suspended, lines};
 
+// --- In any value, but only with the semantics of Node.js (core/run/node_semantics.h) ------------
+
+// A group with one of these two fields is a collection in the order of its insertions.
+inline constexpr std::string_view ordered_set = "_#set";
+inline constexpr std::string_view ordered_map = "_#map";  // lists each key and then its value
+// A group with a label and a value. The values with the same label are one object.
+inline constexpr std::string_view shared = "_#shared";
+
 }  // namespace netsplit::call_fields

@@ -17,6 +17,7 @@
 #include "core/faults/fault_rules.h"
 #include "core/run/property.h"
 #include "core/run/setup.h"
+#include "core/threads/probe.h"
 
 namespace netsplit::check {
 
@@ -37,6 +38,14 @@ FaultBudget faults_of(const std::vector<Input>& script);
 std::set<NodeId> left_down(const std::vector<Input>& script);
 
 struct CheckedProperty;
+
+// Something in a design that has turned off some of the timed check's reductions.
+struct FailedPrecondition {
+  Precondition precondition{};
+  NodeId node = nobody;
+  std::int64_t offset = 0;  // in the source; 0 if no line is the cause
+  friend auto operator<=>(const FailedPrecondition&, const FailedPrecondition&) = default;
+};
 
 // The reductions that the timed check may use. It turns off each one whose precondition fails; see
 // timed/reductions.h. docs/checker-internals.md describes them.
@@ -117,7 +126,7 @@ struct TimedBounds {
 
 struct CheckOptions {
   FaultBudget faults;
-  std::optional<TimedBounds> timed;  // absent: any timing is possible
+  std::optional<TimedBounds> timed;            // absent: any timing is possible
   std::uint32_t faults_in_total = faults_max;  // of all kinds together
   std::set<NodeId> never_crash;
   std::set<NodeId> never_restart;  // after an injected crash
@@ -144,6 +153,8 @@ struct CheckOptions {
   bool widening = false;
   // Told of every way as soon as it is found; a later one of the same property is better.
   std::function<void(const CheckedProperty&)> on_found;
+  // The timed check calls this before it continues with fewer reductions.
+  std::function<void(const FailedPrecondition&)> on_failed_precondition;
   // Where what was explored is kept, if it is; and whether to go on from what was kept before.
   CheckpointStore* keeper = nullptr;
   bool resume = false;
@@ -182,7 +193,7 @@ struct CheckedProperty {
   std::string sentence;
   PropertyKind kind{};
   PropertyStatus standing = PropertyStatus::open;
-  Phrase not_judged;  // why not; empty when it was judged
+  Phrase not_judged;             // why not; empty when it was judged
   std::vector<Phrase> provided;  // the assumptions behind a verdict without a counterexample
   // Of a *finally* that holds in all that was explored: why that does not prove it. May be empty.
   Phrase unproven;

@@ -96,6 +96,8 @@ struct PropertyEntry {
   bool of_history = false;  // it looks at the clients' history alone
 };
 
+class ReachedData;
+
 // Setups are those that `session` accepts.
 struct CheckedProtocol {
   const ProtocolInfo* info;
@@ -110,6 +112,7 @@ struct CheckedProtocol {
   void (*call)(const HandlerTarget& node, const Happening& happening, Choices& choices,
                ErasedEffects& asked);
   Verdict (*judge)(std::size_t property, const Moment& moment);
+  ReachedData* reached = nullptr;  // if set, a search adds the data of each state that it judges
 };
 
 }  // namespace netsplit::check

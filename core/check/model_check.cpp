@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/activity/recovery.h"
+#include "core/run/faulty_property.h"
 
 namespace netsplit::check {
 
@@ -16,9 +17,9 @@ bool ModelCheck::may_recover(const Session& run, std::size_t property) const {
   // A scenario that expects a violation refers to its own end.
   if (is_in(options_.expected_violations) && !is_in(options_.hold_in_time)) return false;
   const SearchControl control = control_.with_grace_period();
-  const Recovery recovery = await_recovery(*run.clone(), property, Patience::verdict,
-                                           [&] { return control.should_stop(); });
-  return recovery != Recovery::stalled && recovery != Recovery::failed;
+  const std::unique_ptr<Session> continued = run.clone();
+  const RunOutcome outcome = judge_run(*continued, property, [&] { return control.should_stop(); });
+  return outcome != RunOutcome::violated && handler_error(continued->properties()) == nullptr;
 }
 
 }  // namespace netsplit::check

@@ -16,11 +16,6 @@ constexpr std::size_t tested_entries_max = 6;
 constexpr Time extension_us_max = seconds(120);
 constexpr Time extension_steps = 1'500;  // roughly, at the pace of the run
 
-bool begins_fault(const Input& entry) {
-  return check::counted_kind(entry.action) || check::cuts_links(entry.action) ||
-         entry.action == Action::clock_drift;
-}
-
 }  // namespace
 
 Counterfactuals::Counterfactuals(const Session& run, const PropertyState& violated,
@@ -66,7 +61,8 @@ bool Counterfactuals::needs_all_faults(std::size_t count) const {
       violated_.kind == PropertyKind::always ? violated_.first_us : run_.setup().until_us;
   std::vector<std::ptrdiff_t> faults;
   for (auto entry = schedule.begin(); entry != schedule.end(); ++entry) {
-    if (begins_fault(*entry) && entry->at_us <= end_us) faults.push_back(entry - schedule.begin());
+    if (check::begins_fault(*entry) && entry->at_us <= end_us)
+      faults.push_back(entry - schedule.begin());
   }
   return faults.size() == count && count <= tested_entries_max &&
          std::all_of(faults.begin(), faults.end(), [&](std::ptrdiff_t index) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <map>
 #include <set>
 #include <tuple>
@@ -128,21 +127,10 @@ void assign_columns(const Session& run, Explanation& explanation) {
     *id = static_cast<std::size_t>(std::distance(columns.begin(), columns.find(key(*id))));
 }
 
-// The witness of a script's error reads "shop, line 14, column 9: …".
-std::int64_t line_of_error(const PropertyState& violated) {
-  constexpr std::string_view word = "line ";
-  const std::string& why = violated.witness.why;
-  const std::size_t at = why.find(word);
-  std::int64_t line = 0;
-  if (violated.name == "no_fault" && at != std::string::npos && !why.ends_with("of the bundle)"))
-    std::from_chars(why.data() + at + word.size(), why.data() + why.size(), line);
-  return line;
-}
-
 void add_violating_lines(const InspectedRun& run, const PropertyState* violated,
                          Explanation& explanation) {
   std::vector<int>& lines = explanation.fault_lines;
-  const int error = violated != nullptr ? run.source.main_line(line_of_error(*violated)) : 0;
+  const int error = violated != nullptr ? run.source.main_line(violated->witness.error.line) : 0;
   lines.push_back(error);
   for (const ExplainedStep& step : explanation.steps) {
     if (step.is_evidence && error == 0) lines.push_back(step.line);

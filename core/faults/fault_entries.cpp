@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/assert.h"
+#include "core/faults/fault_rules.h"
 
 namespace netsplit::check {
 
@@ -40,6 +41,12 @@ std::vector<Input> entries_of(const NodeFault& fault, const std::vector<NodeGrou
 bool cuts_links(Action action) {
   return action == Action::cut || action == Action::partition || action == Action::isolate ||
          action == Action::cut_random;
+}
+
+bool begins_fault(const Input& entry) {
+  return counted_kind(entry.action) || cuts_links(entry.action) ||
+         entry.action == Action::buffer_writes ||
+         (entry.action == Action::clock_drift && entry.ppm != 0);
 }
 
 bool has_fifo_links(const Setup& setup) {

@@ -27,6 +27,9 @@ std::vector<Input> entries_of(const NodeFault& fault, const std::vector<NodeGrou
 // Whether the action cuts links: single ones, random ones, or those between groups of nodes.
 bool cuts_links(Action action);
 
+// Whether the entry begins a fault, and neither ends one nor is a request.
+bool begins_fault(const Input& entry);
+
 // Whether a search must set `in_order` in the entries that delay or duplicate a message.
 bool has_fifo_links(const Setup& setup);
 

@@ -85,17 +85,16 @@ check::FaultSet RunJudge::struck_in(const Session& session) const {
 
 // Continues a copy of the run, which has ended without satisfying this liveness property.
 bool RunJudge::is_stuck(const Session& session, std::size_t property, JudgedRun& run) const {
-  using check::Recovery;
+  using check::RunOutcome;
   const std::unique_ptr<Session> continued = session.clone();
-  const Recovery recovery = check::await_recovery(*continued, property, check::Patience::verdict,
-                                                  [this] { return control_.should_stop(); });
+  const RunOutcome outcome =
+      check::judge_run(*continued, property, [this] { return control_.should_stop(); });
   run.steps += continued->steps() - session.steps();
   run.steps_in_calm += continued->steps() - session.steps();
-  if (recovery == Recovery::recovered) run.results[property] = JudgedRun::Result::satisfied;
-  if (recovery == Recovery::too_many_steps || recovery == Recovery::failed)
-    run.results[property] = JudgedRun::Result::undecided;
-  if (recovery == Recovery::too_late || recovery == Recovery::interrupted) run.complete = false;
-  return recovery == Recovery::stalled;
+  if (outcome == RunOutcome::satisfied) run.results[property] = JudgedRun::Result::satisfied;
+  if (outcome == RunOutcome::undecided) run.results[property] = JudgedRun::Result::undecided;
+  if (outcome == RunOutcome::unfinished) run.complete = false;
+  return outcome == RunOutcome::violated;
 }
 
 // Sets the run's finding. Liveness properties have a status only after the run has ended.

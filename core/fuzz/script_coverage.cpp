@@ -38,6 +38,12 @@ void ScriptCoverage::add(NodeId node, const Observation& observation) {
     case Observed::simplification_used:
       simplifications.emplace(observation.text, node);
       break;
+    case Observed::call_site_reached:
+      other_calls.insert(observation.value);
+      break;
+    case Observed::saving_may_matter:
+      saving_may_matter = true;
+      break;
     case Observed::handler_ran:
       handlers.insert(observation.number);
       break;
@@ -66,6 +72,8 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
   for (const auto& [timer, length_us] : other.longest_timers_us)
     raise_to(longest_timers_us[timer], length_us);
   insert_all(handlers, other.handlers);
+  insert_all(other_calls, other.other_calls);
+  raise_to(saving_may_matter, other.saving_may_matter);
   insert_all(wall_clock_readers, other.wall_clock_readers);
   insert_all(successful_clients, other.successful_clients);
   insert_all(simplifications, other.simplifications);
@@ -93,7 +101,7 @@ void RunProbe::observe(NodeId node, const Observation& observation) {
   if (is_call_of_user(node, observation)) {
     awaits_timer_ = latest_[node] = &coverage_.calls.at({observation.value, observation.text});
     open_[{node, observation.peer, observation.number}] = {awaits_timer_};
-  } else if (kind == Observed::timer_set && just_sent != nullptr) {
+  } else if (kind == Observed::timeout_set && just_sent != nullptr) {
     just_sent->timeout_us = std::min(just_sent->timeout_us, observation.value);
   } else if (kind == Observed::request_handled || kind == Observed::response_sent) {
     follow({observation.peer, node, observation.number}, kind);

@@ -36,6 +36,8 @@ struct ScriptCoverage {
   // The furthest that each selector got, by the property's index and the selector's name.
   std::map<std::pair<std::int64_t, std::string>, Observation::Kind> selectors;
   std::set<std::int64_t> handlers;
+  std::set<std::int64_t> other_calls;  // the offsets of those that ran, but did not call a part
+  bool saving_may_matter = false;
   std::map<std::pair<NodeId, std::int64_t>, Time> longest_timers_us;  // by node and kind
   std::set<NodeId> wall_clock_readers;
   std::set<NodeId> successful_clients;

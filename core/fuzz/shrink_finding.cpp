@@ -8,7 +8,6 @@
 
 #include "core/activity/activity.h"
 #include "core/activity/recovery.h"
-#include "core/base/assert.h"
 #include "core/run/faulty_property.h"
 
 namespace netsplit::fuzz {
@@ -17,24 +16,6 @@ namespace {
 constexpr std::int64_t shrink_runs_max = 20'000;
 constexpr std::uint64_t shrink_work_max = 1'500'000;
 constexpr int shown_rounds = 3;  // of a run that stays busy
-
-std::size_t place_of(const Session& run, const std::string& property) {
-  const std::vector<PropertyState>& states = run.properties();
-  const auto found = std::find_if(states.begin(), states.end(),
-                                  [&](const PropertyState& one) { return one.name == property; });
-  NETSPLIT_ASSERT(found != states.end());
-  return static_cast<std::size_t>(found - states.begin());
-}
-
-bool stays_violated(Session& run, const std::string& property, check::Patience patience,
-                    const SearchControl& control) {
-  const std::size_t place = place_of(run, property);
-  const PropertyState& state = run.properties()[place];
-  if (state.standing != PropertyStatus::violated) return false;
-  return state.kind != PropertyKind::finally || check::await_recovery(run, place, patience, [&] {
-                                                  return control.should_stop();
-                                                }) == check::Recovery::stalled;
-}
 
 bool has_entry(const Setup& run, const Input& entry) {
   return std::find(run.script.begin(), run.script.end(), entry) != run.script.end();
@@ -53,30 +34,25 @@ std::optional<Time> early_end_of_faults_us(Session& run, const SearchControl& co
   return early_us;
 }
 
-// The finding's run with all late entries moved to an early time, if it stays stuck that way.
-Setup with_short_fault_phase(const Setup& own, const Finding& finding,
-                             const check::MakeSession& make_session, const SearchControl& control) {
-  if (finding.kind != PropertyKind::finally) return finding.setup;
-  Result<std::unique_ptr<Session>> run = make_session(finding.setup);
+// Moves all late entries to an early time.
+void shorten_fault_phase(check::Shrinker& shrinker, const Setup& own,
+                         const check::MakeSession& make_session, const SearchControl& control) {
+  if (shrinker.kind() != PropertyKind::finally) return;
   const std::optional<Time> early_us =
-      run ? early_end_of_faults_us(*run.value(), control) : std::nullopt;
-  if (!early_us) return finding.setup;
+      early_end_of_faults_us(*make_session(shrinker.best()).value(), control);
+  if (!early_us) return;
   const Time end_us = std::max(*early_us, own.until_us);
-  Setup shorter = finding.setup;
-  for (Input& entry : shorter.script) entry.at_us = std::min(entry.at_us, end_us);
-  shorter.until_us = std::min(shorter.until_us, end_us + own.until_us);
-  run = make_session(shorter);
-  const bool is_stuck =
-      run && finish_run(*run.value(), control) &&
-      stays_violated(*run.value(), finding.property, check::Patience::sweep, control);
-  return is_stuck ? shorter : finding.setup;
+  shrinker.attempt_change([&](Setup& shorter) {
+    for (Input& entry : shorter.script) entry.at_us = std::min(entry.at_us, end_us);
+    shorter.until_us = std::min(shorter.until_us, end_us + own.until_us);
+  });
 }
 
 // Requires: the finding is about a liveness property.
 Setup with_few_rounds(const Finding& finding, const check::MakeSession& make_session,
                       const SearchControl& control) {
   const std::unique_ptr<Session> run = make_session(finding.setup).value();
-  const std::size_t place = place_of(*run, finding.property);
+  const std::size_t place = check::place_of_property(*run, finding.property);
   Setup early = finding.setup;
   early.until_us = std::max<Time>(early.script.empty() ? 0 : early.script.back().at_us, 1);
   if (!finish_run(*run, control)) return finding.setup;
@@ -100,8 +76,9 @@ Setup with_few_rounds(const Finding& finding, const check::MakeSession& make_ses
 bool is_confirmed(const Finding& finding, const check::MakeSession& make_session,
                   const SearchControl& control) {
   const Result<std::unique_ptr<Session>> run = make_session(finding.setup);
-  return run && finish_run(*run.value(), control) &&
-         stays_violated(*run.value(), finding.property, check::Patience::verdict, control);
+  return run &&
+         check::judge_run(*run.value(), check::place_of_property(*run.value(), finding.property),
+                          [&] { return control.should_stop(); }) == check::RunOutcome::violated;
 }
 
 Setup with_lasting_result(Setup setup, const std::string& property,
@@ -109,7 +86,7 @@ Setup with_lasting_result(Setup setup, const std::string& property,
   constexpr std::uint64_t further_steps_max = 3'000;
   constexpr int lasting_doublings = 2;
   const std::unique_ptr<Session> run = make_session(setup).value();
-  const std::size_t place = place_of(*run, property);
+  const std::size_t place = check::place_of_property(*run, property);
   if (!finish_run(*run, control)) return setup;
   const std::uint64_t last_step = run->steps() + further_steps_max;
   const auto reason = [&] { return run->properties()[place].witness.why; };
@@ -148,53 +125,68 @@ Setup with_early_end(const Finding& finding, const check::MakeSession& make_sess
   Setup lasting = with_lasting_result(early, finding.property, make_session, control);
   if (lasting == early) return early;
   const std::unique_ptr<Session> run = make_session(lasting).value();
-  const std::size_t place = place_of(*run, finding.property);
+  const std::size_t place = check::place_of_property(*run, finding.property);
   const bool is_violated =
       finish_run(*run, control) && run->properties()[place].standing == PropertyStatus::violated;
   return is_violated ? lasting : early;
 }
 
-Result<check::Shrunk> shrink_finding(const Setup& setup, const check::FaultRules* rules,
-                                     const Finding& finding, const check::MakeSession& make_session,
-                                     const SearchControl& control,
-                                     const check::OnShrink& on_shrink) {
-  std::vector<Input> required = setup.script;
-  std::erase_if(required, [&](const Input& entry) {
-    return (entry.action == Action::request && finding.kind == PropertyKind::always) ||
-           !has_entry(finding.setup, entry);
-  });
-  const auto make_if_allowed = [&](const Setup& candidate) -> Result<std::unique_ptr<Session>> {
+bool tidy_finding(check::Shrinker& shrinker, const Setup& own, const check::FaultRules* rules,
+                  const check::MakeSession& make_session, const SearchControl& control) {
+  const Setup found = shrinker.best();
+  check::ShrinkPlan plan = check::plan_within_scenario();
+  plan.allows = [&](const Setup& candidate, const Counters& counters) {
     const auto has_links_of = [&](const Setup& other) {
       return candidate.network == other.network && candidate.links == other.links;
     };
     const auto is_missing = [&](const Input& entry) {
-      return entry.at_us <= candidate.until_us && !has_entry(candidate, entry);
+      const bool may_go =
+          entry.action == Action::request && shrinker.kind() == PropertyKind::always;
+      return !may_go && entry.at_us <= candidate.until_us && !has_entry(candidate, entry) &&
+             has_entry(found, entry);
     };
-    if (candidate.nodes != setup.nodes || candidate.parameters != setup.parameters ||
-        !(has_links_of(setup) || has_links_of(finding.setup)) ||
-        std::any_of(required.begin(), required.end(), is_missing) ||
-        (rules != nullptr && rules->exceeded_by(candidate)))
-      return Error{"the run is outside the scenario or its fault model"};
-    return make_session(candidate);
+    return (has_links_of(own) || has_links_of(found)) &&
+           std::none_of(own.script.begin(), own.script.end(), is_missing) &&
+           (rules == nullptr || !rules->exceeded_by(candidate, counters));
   };
-  const check::ShrinkLimits limits{shrink_runs_max, shrink_work_max, true, [&](Session& run) {
-                                     return stays_violated(run, finding.property,
-                                                           check::Patience::shrinking, control);
-                                   }};
-  const Setup start = with_short_fault_phase(setup, finding, make_if_allowed, control);
-  Result<check::Shrunk> shrunk =
-      check::shrink(start, finding.property, make_if_allowed, limits, control, on_shrink);
-  if (!shrunk && control.should_stop()) return check::Shrunk{finding.setup, 0, false};
-  if (!shrunk) return shrunk;
-  // Shrinking has little patience, so it can turn a run that is stuck into one that is only slow.
-  Finding smaller{finding.property, finding.kind, std::move(shrunk.value().setup)};
-  if (finding.kind == PropertyKind::finally && smaller.setup != finding.setup &&
-      !is_confirmed(smaller, make_session, control)) {
-    smaller = finding;
-    shrunk.value().finished = false;
-  }
-  shrunk.value().setup = with_early_end(smaller, make_session, control);
+  plan.runs_max = shrink_runs_max;
+  plan.work_max = shrink_work_max;
+  plan.control = control;
+  check::ShrinkPlan shortening = plan;
+  shortening.passes = {
+      [&](check::Shrinker&) { shorten_fault_phase(shrinker, own, make_session, control); }};
+  shortening.knows_faults = true;
+  shrinker.apply(shortening);
+  shrinker.apply(plan);
+  return shrinker.best() != found;
+}
+
+check::Shrunk shrink_finding(const Finding& finding,
+                             const std::function<void(check::Shrinker&)>& reduce,
+                             const check::MakeSession& make_session, const SearchControl& control,
+                             const check::OnShrink& on_shrink) {
+  const auto shrunk_with = [&](check::Patience patience) {
+    check::Shrinker shrinker(finding.setup, finding.property, make_session, patience, on_shrink);
+    reduce(shrinker);
+    return shrinker.result();
+  };
+  // Little patience is fast, but can turn a run that is stuck into one that is only slow.
+  check::Shrunk shrunk = shrunk_with(check::Patience::shrinking);
+  if (finding.kind == PropertyKind::finally && shrunk.setup != finding.setup &&
+      !is_confirmed({finding.property, finding.kind, shrunk.setup}, make_session, control))
+    shrunk = shrunk_with(check::Patience::verdict);
+  shrunk.setup =
+      with_early_end({finding.property, finding.kind, shrunk.setup}, make_session, control);
   return shrunk;
+}
+
+check::Shrunk shrink_finding(const Setup& setup, const check::FaultRules* rules,
+                             const Finding& finding, const check::MakeSession& make_session,
+                             const SearchControl& control, const check::OnShrink& on_shrink) {
+  const auto tidy = [&](check::Shrinker& shrinker) {
+    tidy_finding(shrinker, setup, rules, make_session, control);
+  };
+  return shrink_finding(finding, tidy, make_session, control, on_shrink);
 }
 
 }  // namespace netsplit::fuzz

@@ -8,14 +8,24 @@
 
 namespace netsplit::fuzz {
 
-// The nodes, parameters and own faults stay those of `setup`, and the added faults stay inside the
+// The nodes, parameters and own faults stay those of `own`, and the added faults stay inside the
 // rules, if there are any. Requests are removed only for a safety property, because a run without
 // requests violates many liveness properties. The work is bounded.
-// Errors: the finding's run does not violate its property, or exceeds the rules.
-Result<check::Shrunk> shrink_finding(const Setup& setup, const check::FaultRules* rules,
-                                     const Finding& finding, const check::MakeSession& make_session,
-                                     const SearchControl& control = {},
-                                     const check::OnShrink& on_shrink = {});
+// Returns whether the run has changed.
+bool tidy_finding(check::Shrinker& shrinker, const Setup& own, const check::FaultRules* rules,
+                  const check::MakeSession& make_session, const SearchControl& control);
+
+// Lets `reduce` apply its plans, and confirms the result. Requires: the finding is confirmed.
+check::Shrunk shrink_finding(const Finding& finding,
+                             const std::function<void(check::Shrinker&)>& reduce,
+                             const check::MakeSession& make_session, const SearchControl& control,
+                             const check::OnShrink& on_shrink);
+
+// The same with tidy_finding() alone.
+check::Shrunk shrink_finding(const Setup& setup, const check::FaultRules* rules,
+                             const Finding& finding, const check::MakeSession& make_session,
+                             const SearchControl& control = {},
+                             const check::OnShrink& on_shrink = {});
 
 // Whether the run violates the property. A liveness property must also stay violated when the run
 // continues. Returns false if the control stops the run.

@@ -1,6 +1,7 @@
 #include "core/report/verify_report.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "core/base/hash.h"
@@ -112,6 +113,47 @@ Phrase fault_model_phrase(const Scenario& scenario) {
 bool has_status(const VerifyReport& report, VerifiedStatus status) {
   return std::any_of(report.properties.begin(), report.properties.end(),
                      [&](const VerifiedProperty& one) { return one.status() == status; });
+}
+
+Phrase precondition_phrase(Precondition precondition, const Phrase& place) {
+  switch (precondition) {
+    case Precondition::no_clock_read:
+      return phrase("{} reads a clock", {place});
+    case Precondition::no_call_number_read:
+      return phrase("{} reads the number of a call", {place});
+    case Precondition::no_transaction_id_read:
+      return phrase("{} can read the id of a transaction", {place});
+    case Precondition::no_node_identified:
+      return phrase("{} tells the instances of a service apart", {place});
+    case Precondition::no_wait_for_condition:
+      return phrase("{} waits for a condition", {place});
+    case Precondition::only_states_read:
+      return phrase("{} makes a property read more than the states of nodes", {place});
+    case Precondition::stateless_service:
+      return phrase("{} defines a service that keeps state between its handlers", {place});
+    case Precondition::built_in_part:
+      return phrase("{} defines a part of its own", {place});
+    case Precondition::plain_schedule:
+      break;
+  }
+  return phrase("the schedule has a fault, or a link is FIFO");
+}
+
+// What has turned reductions off, if a design's property is left without a proof.
+std::vector<Phrase> proof_obstacles(const Scenario& scenario, const VerifyReport& report) {
+  if (!has_status(report, VerifiedStatus::no_violation) ||
+      report.verdict() != RunVerdict::as_expected)
+    return {};
+  std::map<Precondition, std::int64_t> first_offsets;
+  for (const check::FailedPrecondition& failed : report.failed_preconditions) {
+    std::int64_t& first = first_offsets[failed.precondition];
+    if (first == 0 || (failed.offset != 0 && failed.offset < first)) first = failed.offset;
+  }
+  std::vector<Phrase> causes;
+  causes.reserve(first_offsets.size());
+  for (const auto& [precondition, offset] : first_offsets)
+    causes.push_back(precondition_phrase(precondition, line_phrase(scenario.setup, offset)));
+  return causes;
 }
 
 const char* verdict_mark(VerifiedStatus status) {
@@ -258,6 +300,12 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
                "latencies.",
                {extent_phrase(proof->faults)}));
   }
+  if (!property.node_difference.empty()) {
+    details.push_back(
+        phrase("Node.js runs {} differently; a second search with its behaviour found no violation "
+               "either.",
+               {property.node_difference}));
+  }
   check::FaultSet unproved = property.allowed;
   for (const Proof& part : partial_proofs(property)) {
     details.push_back(partial_proof_phrase(part));
@@ -298,9 +346,17 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
       has_status(report, VerifiedStatus::holds) || has_status(report, VerifiedStatus::no_violation);
   const fuzz::Report& random = report.random;
   for (const Gap& gap : gaps_of(report)) lines.push_back(gap.line());
-  if (report.has_refuted_proof) {
+  for (std::size_t i = 0; i < report.withdrawals.size(); ++i) {
     lines.push_back({phrase("Limitation"),
-                     phrase("a model checker missed a violating run, so no proof is reported")});
+                     i == 0 ? phrase("{}, so the proofs were withdrawn and the model checkers "
+                                     "started again without their reductions",
+                                     {report.withdrawals[i]})
+                            : phrase("{}, so no proof is reported", {report.withdrawals[i]})});
+  }
+  if (const std::vector<Phrase> causes = proof_obstacles(scenario, report); !causes.empty()) {
+    lines.push_back(
+        {phrase("Limitation"), phrase("the model checker has more states to explore, because {}",
+                                      {joined(causes, "; ")})});
   }
   if (any_passes && report.stop != VerifyReport::Stop::decided) {
     if (report.reached_memory_limit)
@@ -424,6 +480,10 @@ std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
   json["fault_model"] = fault_model_phrase(scenario).english();
   json["runs"] = report.random.runs;
   json["states"] = report.states;
+  json["audit"] = {{"runs", report.audit_runs},
+                   {"ms", report.audit_ms},
+                   {"withdrawals", english_list(report.withdrawals)}};
+  json["reductions_off"] = english_list(proof_obstacles(scenario, report));
   add_gaps(json, report);
   json["properties"] = Json::array();
   for (const VerifiedProperty& property : report.properties)

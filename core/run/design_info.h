@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "core/base/fields.h"
@@ -15,12 +16,30 @@ struct DesignInfo {
     bool may_always_fail = false;  // the author does not expect this client's calls to succeed
     bool submits_twice = false;
     bool never_fails = false;  // a provider whose option `errors` is off
-    FIELDS(role, is_client, may_always_fail, submits_twice, never_fails)
+    bool is_built_in = false;  // the script has written none of its methods
+    // The rest is what the part declares to the model checker; see `static reductions` in part.js.
+    bool assigns_instances = false;
+    std::vector<std::string> reads = {};
+    std::vector<std::string> locking_fields = {};
+    std::string transaction_counter = {};
+    std::string open_transactions = {};
+    FIELDS(role, is_client, may_always_fail, submits_twice, never_fails, is_built_in,
+           assigns_instances, reads, locking_fields, transaction_counter, open_transactions)
   };
 
   std::vector<std::int64_t> calls;  // the offsets of their opening parentheses in the source
   std::vector<Part> parts;
-  FIELDS(calls, parts)
+  std::vector<std::int64_t> classes;      // the offset of each role's class; 0 if it is imported
+  bool has_shared_initial_state = false;  // a field begins as a constant or as another field
+  FIELDS(calls, parts, classes, has_shared_initial_state)
+
+  // Null if the role is a service.
+  const Part* part_of(std::int32_t role) const {
+    for (const Part& part : parts) {
+      if (part.role == role) return &part;
+    }
+    return nullptr;
+  }
 };
 
 }  // namespace netsplit

@@ -21,6 +21,15 @@ enum class PropertyKind : std::uint8_t {
   budget,     // a measured number that must stay within a limit, checked at the end
 };
 
+// Says that a verdict reports an error in a script, and not a violation by the protocol.
+struct ScriptError {
+  enum class Kind : std::uint8_t { none, in_property, in_handler };
+  Kind kind = Kind::none;
+  std::int32_t line = 0;  // in the bundled source; 0 if it is unknown
+  std::int32_t column = 0;
+  friend bool operator==(const ScriptError&, const ScriptError&) = default;
+};
+
 // One look of a property at the world. `why` names nodes, fields and values in one sentence.
 struct Verdict {
   bool holds = true;
@@ -31,6 +40,7 @@ struct Verdict {
   bool decided = true;        // false: a limit stopped the judging, and `holds` says nothing
   std::shared_ptr<const Phrase> why_source =
       nullptr;  // the Phrase that `why` was made from, if any
+  ScriptError error = {};
 
   // `why` in the form that the window translates. If `why` was given as a string or was changed
   // afterwards, the result is supplied(why).

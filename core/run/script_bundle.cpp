@@ -55,6 +55,16 @@ std::vector<BundledFile> bundled_files(std::string_view bundle) {
   return files;
 }
 
+BundlePlace place_in_bundle(std::string_view bundle, std::int64_t offset) {
+  const auto at = static_cast<std::size_t>(std::clamp<std::int64_t>(offset, 0, std::ssize(bundle)));
+  const auto [line, column] = source_place(bundle, at);
+  for (const BundledFile& file : bundled_files(bundle)) {
+    if (at >= file.begin && at < file.end)
+      return {file.path, line - file.lines_before, line, column};
+  }
+  return {{}, line, line, column};
+}
+
 bool is_relative_import(std::string_view specifier) {
   return specifier.starts_with("./") || specifier.starts_with("../");
 }

@@ -22,6 +22,15 @@ struct BundledFile {
 };
 std::vector<BundledFile> bundled_files(std::string_view bundle);
 
+struct BundlePlace {
+  std::string file;  // empty in the script itself
+  std::int32_t line = 0;
+  std::int32_t bundle_line = 0;
+  std::int32_t column = 0;
+};
+// An offset outside the bundle counts as its nearer end.
+BundlePlace place_in_bundle(std::string_view bundle, std::int64_t offset);
+
 bool is_relative_import(std::string_view specifier);
 // The path of the file that `specifier` names in the file `importer`.
 std::string import_path(std::string_view importer, std::string_view specifier);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/call_fields.h"
 #include "core/base/names.h"
 
 namespace netsplit {
@@ -68,7 +67,9 @@ class SourceLexer {
                                              "of",     "delete", "void", "else"};
     if (tokens_.empty()) return true;
     const SourceToken& last = tokens_.back();
-    if (last.kind == SourceToken::Kind::text) return false;
+    if (last.kind == SourceToken::Kind::text)
+      return source_.substr(std::min(last.begin + last.text.size(), source_.size()))
+          .starts_with("${");
     if (last.kind == SourceToken::Kind::word)
       return std::find(std::begin(keywords), std::end(keywords), last.text) != std::end(keywords);
     return last.text != ")" && last.text != "]" && last.text != "}";
@@ -120,14 +121,6 @@ const SourceToken* SourceTokens::find(std::string_view text) const {
   const auto found =
       std::find_if(begin(), end(), [&](const SourceToken& token) { return token.text == text; });
   return found == end() ? nullptr : &*found;
-}
-
-bool SourceTokens::may_read_hidden_fields() const {
-  const auto contains = [&](std::string_view text) {
-    return source_.find(text) != std::string_view::npos;
-  };
-  return contains(call_fields::prefix) || contains("getOwnProperty") || contains("ownKeys") ||
-         find("Reflect") != nullptr;
 }
 
 bool SourceTokens::is_string(TokenIndex i) const {

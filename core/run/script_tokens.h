@@ -55,9 +55,6 @@ class SourceTokens {
   // The innermost opening bracket around the token, or -1.
   TokenIndex parent(TokenIndex i) const { return has(i) ? links(i).parent : -1; }
 
-  // Whether the script names a hidden field of the runtime, or a function that can list them.
-  bool may_read_hidden_fields() const;
-
   // The offsets at which the script's views begin and end; the text between them cannot influence
   // a run. The range is empty unless the views are laid out as in the library's scripts.
   std::pair<std::size_t, std::size_t> views_range() const;

@@ -63,6 +63,15 @@ interface Console {
 }
 declare var console: Console;
 
+declare var crypto: {
+  /** Returns a UUID that no node has returned before. Like `Date.now()`, it works only in a handler. */
+  randomUUID(): string;
+};
+/** Calls the function after this many milliseconds of the node's clock, unless the node crashes first. */
+declare function setTimeout(callback: (...values: any[]) => unknown, milliseconds?: number, ...values: any[]): object;
+/** Cancels the timer for which `setTimeout` has returned this object. */
+declare function clearTimeout(timer: object | null | undefined): void;
+
 /** A role: an exported class whose fields are a node's state and whose methods are its handlers. */
 type Role<State = object> = new () => State;
 type Outcome = "ok" | "failed" | "unknown";
@@ -171,7 +180,7 @@ interface Context {
   choose(n: number): number;
   /** Returns true with the given probability, which is a string such as "10%" or a number in parts per million. */
   chance(probability: number | string): boolean;
-  /** Returns a new string, such as "shop-3", that no node has returned before, even before a crash. Use it in place of `crypto.randomUUID()`. */
+  /** Returns a new string, such as "shop-3", that no node has returned before, even before a crash. */
   uniqueId(): string;
   /** Keeps the node busy for `time`. Messages sent after this call leave when the work is done. */
   work(time: Duration): void;
@@ -538,6 +547,8 @@ declare module "netsplit/parts" {
     static choices: Record<string, unknown[]>;
     static crashes: boolean;
     static timeouts: string[];
+    /** What the model checker may assume of a built-in part. */
+    static reductions: Record<string, unknown>;
     /** Returns the part with other options. */
     static with(options: Record<string, any>): typeof Part;
     static check(options: Record<string, any>): void;

@@ -5,6 +5,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "core/base/call_fields.h"
 #include "core/script/warnings.h"
 
 namespace netsplit::script {
@@ -60,6 +61,10 @@ void EngineSurroundings::refute_warning(const std::string& text) {
 }
 
 void EngineSurroundings::observe(const Observation& observation) {
+  if (observation.kind == Observation::Kind::call_number_read && routine_ != nullptr)
+    routine_->reads_call_number = true;
+  if (observation.kind == Observation::Kind::saving_may_matter && params().warnings != nullptr)
+    params().warnings->saving_may_matter = true;
   if (in_routine()) routine_->observations.push_back(observation);
   notify_probe(context_ != nullptr ? context_->self() : nobody, observation);
 }
@@ -73,6 +78,7 @@ void EngineSurroundings::print(const std::string& line) {
   constexpr std::size_t output_bytes_max = 4'000;
   if (routine_ == nullptr) return;
   routine_->repeats = false;
+  observe({.kind = Observation::Kind::line_printed, .text = line});
   std::string& output = routine_->output;
   if (output.size() > output_bytes_max) return;
   output += line + "\n";
@@ -91,7 +97,12 @@ void EngineSurroundings::send(NodeId to, Event message) {
 void EngineSurroundings::set_timer(Event timer, Time low_us, Time high_us) {
   constexpr void (ScriptContext::*set_in_window)(Event, Time, Time) = &ScriptContext::set_timer;
   if (in_routine()) routine_->held_bytes += timer.content.bytes.capacity();
-  observe({Observation::Kind::timer_set, nobody, timer.kind, high_us});
+  // The timeout of an awaited call names its request, and a sleep does not.
+  const std::string& fields = timer.content.bytes;
+  const bool is_timeout = fields.find(call_fields::wait) != std::string::npos &&
+                          fields.find("request") != std::string::npos;
+  observe({is_timeout ? Observation::Kind::timeout_set : Observation::Kind::timer_set, nobody,
+           timer.kind, high_us});
   perform<set_in_window>(std::move(timer), low_us, high_us);
 }
 

@@ -119,6 +119,7 @@ struct Routine {
   std::vector<Observation> observations;
   std::string output;  // of console.log
   bool repeats = true;
+  bool reads_call_number = false;
 };
 
 // The engine itself: around a handler, a property, or a caption, which knows names alone.
@@ -160,7 +161,10 @@ class EngineSurroundings final : public Surroundings {
 
   const Node& state(NodeId id) override;
   Condition condition(NodeId id) override;
-  bool is_model_state() override { return read_ != nullptr && read_->of_model_state; }
+  // A run always gives its handlers a routine.
+  bool is_model_state() override {
+    return context_ != nullptr ? routine_ == nullptr : read_ != nullptr && read_->of_model_state;
+  }
   Time now_us() override { return view(Reading::fleeting).now_us(); }
   std::vector<OperationRecord> history() override;
   std::vector<EstablishedFact> facts(const std::string& name) override;

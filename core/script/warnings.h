@@ -1,6 +1,7 @@
 // The likely mistakes that were found in one script, by all threads and in all of its runs.
 #pragma once
 
+#include <atomic>
 #include <mutex>
 #include <set>
 #include <string>
@@ -17,6 +18,8 @@ class Warnings {
   void refute(const std::string& text);
   // In the order of the source, each once.
   std::vector<Fault> all() const;
+
+  std::atomic<bool> saving_may_matter = false;  // some run has made that observation
 
  private:
   mutable std::mutex guard_;

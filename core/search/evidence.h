@@ -28,8 +28,8 @@ struct Proof {
   std::uint32_t faults = 0;
   bool reaches_model_limit = false;  // the model allows no more faults of these kinds
   check::FaultSet explored = 0;
-  check::FaultSet unexplored = 0;  // the other kinds that the model allows
-  Time until_us = never_us;        // the runs were followed only up to this time
+  check::FaultSet unexplored = 0;        // the other kinds that the model allows
+  Time until_us = never_us;              // the runs were followed only up to this time
   std::optional<std::uint32_t> repeats;  // no timer fired more often than this
   bool assumes_partial_synchrony = false;
   bool assumes_exact_latencies = false;  // the scenario allows neither jitter nor delays
@@ -65,6 +65,8 @@ struct Evidence {
   std::optional<Proof> untimed_part;
   // A model checker violates it, but no timed run inside the fault model has confirmed that.
   bool has_unconfirmed_path = false;
+  // The line at which Node.js runs the script differently, although without a violation.
+  Phrase node_difference;
   // Why the runs and the proof say nothing, such as an error or a property with nothing to check.
   Phrase obstacle;
   VerifyStop stop = VerifyStop::cancelled;

@@ -93,13 +93,13 @@ class ReplayJudge {
           first_violation(run, judged, PropertyKind::always))
         continue;
       Setup stuck = run.setup();
-      const check::Recovery recovery = check::await_recovery(
-          run, place, check::Patience::sweep, [&] { return control_.should_stop(); });
-      if (recovery == check::Recovery::stalled) {
+      const check::RunOutcome outcome =
+          check::judge_run(run, place, [&] { return control_.should_stop(); });
+      if (outcome == check::RunOutcome::violated) {
         result.violation = {std::string(state.name), state.kind, std::move(stuck)};
         return result;
       }
-      if (recovery != check::Recovery::recovered) result.is_decided = false;
+      if (outcome != check::RunOutcome::satisfied) result.is_decided = false;
     }
     result.violation = first_violation(run, judged, PropertyKind::always);
     if (is_behind || run.ending() == Ending::quiet) result.shown_until_us = run.now_us();

@@ -104,8 +104,10 @@ Result<ShrunkScenario> shrink_scenario(const Scenario& scenario, std::string pro
     if (!first) return first.failure();
     property = std::move(first).value();
   }
+  check::ShrinkPlan plan = check::plan_for_scenario();
+  plan.control = control;
   Result<check::Shrunk> shrunk =
-      check::shrink(scenario.setup, property, make_session, {}, control, on_shrink);
+      check::shrink(scenario.setup, property, make_session, plan, on_shrink);
   if (!shrunk) return shrunk.failure();
   const Setup& setup = shrunk.value().setup;
   Result<FoundScenario> found = found_scenario(scenario, setup, shrunk_title(scenario, property),

@@ -37,19 +37,17 @@ Result<FuzzCounterexample> shrunk_counterexample(const Scenario& scenario,
   std::optional<check::FaultRules> rules;
   if (scenario.fault_model && scenario.fault_model->covers(finding.property))
     rules.emplace(*scenario.fault_model, scenario.setup);
-  const Result<check::Shrunk> shrunk = fuzz::shrink_finding(
-      scenario.setup, rules ? &*rules : nullptr, finding, make_session, control, on_shrink);
-  if (!shrunk) return shrunk.failure();
+  const check::Shrunk shrunk = fuzz::shrink_finding(scenario.setup, rules ? &*rules : nullptr,
+                                                    finding, make_session, control, on_shrink);
   Result<FoundScenario> found =
-      found_scenario(scenario, shrunk.value().setup, shrunk_title(scenario, finding.property),
+      found_scenario(scenario, shrunk.setup, shrunk_title(scenario, finding.property),
                      finding.kind == PropertyKind::always);
   if (!found) return found.failure();
   const std::vector<PropertyState>& states = found.value().properties;
   PropertyState violation = *std::find_if(states.begin(), states.end(), [&](const auto& state) {
     return state.name == finding.property;
   });
-  return FuzzCounterexample{std::move(found).value(), std::move(violation),
-                            shrunk.value().finished};
+  return FuzzCounterexample{std::move(found).value(), std::move(violation), shrunk.finished};
 }
 
 void find_gap(const Scenario& scenario, FuzzOutcome& outcome) {

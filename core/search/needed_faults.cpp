@@ -7,13 +7,11 @@
 #include <vector>
 
 #include "core/activity/activity.h"
-#include "core/activity/recovery.h"
 #include "core/faults/fault_entries.h"
 #include "core/fuzz/shrink_finding.h"
 #include "core/scenario/registry.h"
 #include "core/search/fault_address.h"
 #include "core/search/message_fates.h"
-#include "core/sweep/shrink.h"
 
 namespace netsplit {
 namespace {
@@ -25,30 +23,12 @@ constexpr std::size_t moved_faults_max = 12;
 bool is_request(const Input& entry) { return entry.action == Action::request; }
 
 bool begins_injected_fault(const Input& entry, const Setup& own) {
-  const bool is_fault = check::counted_kind(entry.action) || check::cuts_links(entry.action) ||
-                        entry.action == Action::buffer_writes ||
-                        (entry.action == Action::clock_drift && entry.ppm != 0);
-  return is_fault && is_injected_entry(entry, own);
+  return check::begins_fault(entry) && is_injected_entry(entry, own);
 }
 
 std::int64_t faults_in(const Setup& run, const Setup& own) {
   return std::count_if(run.script.begin(), run.script.end(),
                        [&](const Input& entry) { return begins_injected_fault(entry, own); });
-}
-
-// Calls `try_without(begin, end)` for ever smaller ranges of the `count()` items, down to single
-// ones. A call that returns true has removed its range.
-template <class Count, class TryWithout>
-bool remove_in_chunks(Count count, TryWithout try_without) {
-  bool has_removed = false;
-  for (std::size_t size = count(); size > 0; size = size == 1 ? 0 : (size + 1) / 2) {
-    for (std::size_t end = count(); end > 0;) {
-      const std::size_t begin = end - std::min(size, end);
-      if (try_without(begin, end)) has_removed = true;
-      end = std::min(begin, count());
-    }
-  }
-  return has_removed;
 }
 
 // 10 ms, 20 ms, 50 ms, 100 ms and so on up to the first that is longer, and then the length rounded
@@ -68,93 +48,74 @@ std::vector<Time> round_lengths_us(Time length_us) {
   return lengths;
 }
 
-class FaultReducer {
+class FaultPasses {
  public:
-  FaultReducer(const Setup& own, const check::FaultRules* rules, const fuzz::Finding& finding,
-               check::Patience patience, const SearchControl& control)
-      : own_(own),
-        rules_(rules),
-        finding_(finding),
-        patience_(patience),
-        control_(control),
-        session_(make_session(finding.setup).value()),
-        best_(finding.setup) {}
+  FaultPasses(check::Shrinker& shrinker, const Setup& own, const check::FaultRules* rules,
+              const SearchControl& control)
+      : shrinker_(shrinker), own_(own), rules_(rules), control_(control) {}
 
-  NeededFaults reduce() {
-    if (!finish_run(*session_, control_)) return {best_, false};
-    const std::vector<PropertyState>& states = session_->properties();
-    while (states[place_].name != finding_.property) ++place_;
-    error_place_ = check::error_place(states[place_]);
-    search_steps_ = 2 * session_->steps() + 1'000;
-    // A short run makes every attempt cheaper, and the wait for a recovery covers the rest.
-    if (finding_.kind == PropertyKind::finally) {
-      Setup shorter = best_;
-      shorter.until_us = std::min(best_.until_us, end_of_faults_us(best_) + own_.until_us);
-      attempt(shorter);
-    }
-    drop_prescribed_steps();
-    if (has_worse_links(best_, own_) || faults_in(best_, own_) > std::int64_t{moved_faults_max})
-      strike_single_messages(false);
-    remove_all_unneeded();
-    replace_cuts();
-    replace_delays();
-    round_lengths();
-    remove_all_unneeded();
-    // The reader must see the last chance to recover, such as a redelivery.
-    if (finding_.kind == PropertyKind::finally)
-      best_.until_us = std::max(best_.until_us, finding_.setup.until_us);
-    return {best_, !is_stopped()};
+  void apply() {
+    using Self = FaultPasses;
+    check::ShrinkPlan plan{.passes = {},
+                           .knows_faults = true,
+                           .work_max = needed_faults_steps_max,
+                           .control = control_};
+    for (void (Self::*pass)() :
+         {&Self::shorten, &Self::drop_prescribed_steps, &Self::replace_changed_links,
+          &Self::remove_all_unneeded, &Self::replace_cuts, &Self::replace_delays,
+          &Self::round_lengths, &Self::remove_all_unneeded, &Self::restore_end})
+      plan.passes.emplace_back([this, pass](check::Shrinker&) { (this->*pass)(); });
+    plan.allows = [this](const Setup& run, const Counters& counters) {
+      return rules_ == nullptr || !rules_->exceeded_by(run, counters);
+    };
+    shrinker_.apply(plan);
   }
 
  private:
-  bool is_stopped() const { return steps_ >= needed_faults_steps_max || control_.should_stop(); }
+  const Setup& best() const { return shrinker_.best(); }
+
+  // A short run makes every attempt cheaper, and the wait for a recovery covers the rest.
+  void shorten() {
+    if (shrinker_.kind() != PropertyKind::finally) return;
+    Setup shorter = best();
+    shorter.until_us = std::min(best().until_us, end_of_faults_us(best()) + own_.until_us);
+    attempt(std::move(shorter));
+  }
+
+  // The reader must see the last chance to recover, such as a redelivery.
+  void restore_end() {
+    if (shrinker_.kind() != PropertyKind::finally) return;
+    Setup longer = best();
+    longer.until_us = std::max(longer.until_us, shrinker_.first_run().setup().until_us);
+    shrinker_.revert_to(std::move(longer));
+  }
+
+  void replace_changed_links() {
+    if (has_worse_links(best(), own_) || faults_in(best(), own_) > std::int64_t{moved_faults_max})
+      strike_single_messages(false);
+  }
 
   // A safety counterexample ends at its violation, which a change may postpone.
   Setup continued(Setup run) const {
-    if (finding_.kind != PropertyKind::always) return run;
+    if (shrinker_.kind() != PropertyKind::always) return run;
     run = with_ended_outages(std::move(run), own_, rules_ && rules_->crashes_are_permanent());
     run.until_us = std::min(std::max(run.until_us, end_of_faults_us(run)) + own_.until_us,
                             check::search_end_max_us);
     return run;
   }
 
-  // Makes the candidate the best run if it still has the violation.
   bool attempt(Setup candidate) {
-    if (is_stopped()) return false;
-    const bool is_safety = finding_.kind == PropertyKind::always;
-    sort_by_time(candidate.script);
-    if (finding_.kind == PropertyKind::finally && end_of_faults_us(candidate) > candidate.until_us)
+    if (shrinker_.kind() == PropertyKind::finally &&
+        end_of_faults_us(candidate) > candidate.until_us)
       candidate.until_us = end_of_faults_us(candidate) + own_.until_us;
-    if (!is_safety && rules_ && rules_->exceeded_by(candidate)) return false;
-    if (!make_session(candidate)) return false;
-    session_->restart(std::make_shared<const Setup>(candidate));
-    const auto state = [&]() -> const PropertyState& { return session_->properties()[place_]; };
-    while (!(is_safety && state().standing == PropertyStatus::violated) &&
-           session_->step_unrecorded()) {
-      if (control_.should_stop_at(session_->steps())) return false;
-    }
-    bool fails =
-        state().standing == PropertyStatus::violated && check::error_place(state()) == error_place_;
-    if (fails && is_safety) {
-      candidate.until_us = std::max<Time>(session_->now_us(), 1);
-      candidate = check::without_late_entries(std::move(candidate));
-    }
-    if (fails && rules_) fails = !rules_->exceeded_by(candidate, session_->counters());
-    if (fails && finding_.kind == PropertyKind::finally) {
-      fails = check::await_recovery(*session_, place_, patience_, [&] {
-                return control_.should_stop();
-              }) == check::Recovery::stalled;
-    }
-    steps_ += session_->steps() + candidate.script.size();
-    if (fails) best_ = std::move(candidate);
-    return fails;
+    return shrinker_.attempt(std::move(candidate));
   }
 
   // The model checkers order simultaneous events, which pins every step of the run. A slightly
   // longer fault usually has the same effect.
   void drop_prescribed_steps() {
-    if (!prescribes_steps(best_, own_)) return;
-    const Setup plain = continued(without_prescribed_steps(best_, own_));
+    if (!prescribes_steps(best(), own_)) return;
+    const Setup plain = continued(without_prescribed_steps(best(), own_));
     if (attempt(plain)) return;
     for (std::size_t i = 0; i < plain.script.size(); ++i) {
       const std::optional<Time> length_us = length_of_fault_us(plain, i);
@@ -166,9 +127,9 @@ class FaultReducer {
   }
 
   bool strike_single_messages(bool replaces_cuts) {
-    if (prescribes_steps(best_, own_)) return false;
-    std::vector<MessageFate> fates = fates_in(best_, own_, replaces_cuts);
-    Setup base = best_;
+    if (prescribes_steps(best(), own_)) return false;
+    std::vector<MessageFate> fates = fates_in(best(), own_, replaces_cuts);
+    Setup base = best();
     if (replaces_cuts) {
       std::erase_if(base.script, [&](const Input& entry) {
         return (check::cuts_links(entry.action) || entry.action == Action::heal) &&
@@ -177,40 +138,41 @@ class FaultReducer {
     }
     base = continued(std::move(base));
     const auto attempt_with = [&](const std::vector<MessageFate>& some) {
-      if (is_stopped()) return false;
-      steps_ += session_->steps();
+      if (shrinker_.is_stopped()) return false;
+      shrinker_.add_work(shrinker_.latest_steps());
       return attempt(with_fates(base, own_, some, control_));
     };
     if (!attempt_with(fates)) return false;
-    remove_in_chunks([&] { return fates.size(); },
-                     [&](std::size_t begin, std::size_t end) {
-                       std::vector<MessageFate> fewer = fates;
-                       fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(begin),
-                                   fewer.begin() + static_cast<std::ptrdiff_t>(end));
-                       if (!attempt_with(fewer)) return false;
-                       fates = std::move(fewer);
-                       return true;
-                     });
+    check::remove_in_chunks([&] { return fates.size(); },
+                            [&](std::size_t begin, std::size_t end) {
+                              std::vector<MessageFate> fewer = fates;
+                              fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(begin),
+                                          fewer.begin() + static_cast<std::ptrdiff_t>(end));
+                              if (!attempt_with(fewer)) return false;
+                              fates = std::move(fewer);
+                              return true;
+                            });
     return true;
   }
 
   // One cut is easier to understand than several losses.
   void replace_cuts() {
-    const Setup before = best_;
+    const Setup before = best();
     const bool has_cut = std::any_of(
         before.script.begin(), before.script.end(),
         [&](const Input& e) { return check::cuts_links(e.action) && is_injected_entry(e, own_); });
-    if (has_cut && strike_single_messages(true) && faults_in(best_, own_) > faults_in(before, own_))
-      best_ = before;
+    if (has_cut && strike_single_messages(true) &&
+        faults_in(best(), own_) > faults_in(before, own_))
+      shrinker_.revert_to(before);
   }
 
   void replace_delays() {
-    for (std::size_t i = 0; i < best_.script.size(); ++i) {
-      const Input& entry = best_.script[i];
+    for (std::size_t i = 0; i < best().script.size(); ++i) {
+      const Input& entry = best().script[i];
       if (entry.action != Action::delay || !is_injected_entry(entry, own_) ||
-          (rules_ && rules_->is_normal_latency(best_, entry)))
+          (rules_ && rules_->is_normal_latency(best(), entry)))
         continue;
-      Setup lossy = continued(best_);
+      Setup lossy = continued(best());
       lossy.script[i].action = Action::drop;
       lossy.script[i].duration_us = 0;
       lossy.script[i].in_order = false;
@@ -227,18 +189,18 @@ class FaultReducer {
 
   Setup with_length(Setup run, std::size_t index, Time length_us) const {
     set_fault_length(run.script, index, length_us);
-    if (finding_.kind == PropertyKind::always)
+    if (shrinker_.kind() == PropertyKind::always)
       run.until_us = std::max(run.until_us, end_of_faults_us(run) + own_.until_us);
     return run;
   }
 
   void round_lengths() {
-    if (prescribes_steps(best_, own_)) return;
-    for (std::size_t i = 0; i < best_.script.size(); ++i) {
-      const std::optional<Time> length_us = length_of_fault_us(best_, i);
+    if (prescribes_steps(best(), own_)) return;
+    for (std::size_t i = 0; i < best().script.size(); ++i) {
+      const std::optional<Time> length_us = length_of_fault_us(best(), i);
       if (!length_us) continue;
       for (const Time round_us : round_lengths_us(*length_us)) {
-        if (round_us == *length_us || attempt(with_length(continued(best_), i, round_us))) break;
+        if (round_us == *length_us || attempt(with_length(continued(best()), i, round_us))) break;
       }
     }
   }
@@ -246,9 +208,9 @@ class FaultReducer {
   void remove_all_unneeded() {
     const auto is_fault = [&](const Input& entry) { return begins_injected_fault(entry, own_); };
     // A budget is stated for all requests.
-    const bool keeps_requests = finding_.kind == PropertyKind::budget;
+    const bool keeps_requests = shrinker_.kind() == PropertyKind::budget;
     remove_unneeded(is_fault);
-    while (((!keeps_requests && remove_unneeded(is_request)) || faults_in(best_, own_) > 1) &&
+    while (((!keeps_requests && remove_unneeded(is_request)) || faults_in(best(), own_) > 1) &&
            remove_unneeded(is_fault)) {
     }
   }
@@ -257,12 +219,12 @@ class FaultReducer {
   bool remove_unneeded(Selects selects) {
     const auto selected = [&] {
       std::vector<std::size_t> indexes;
-      for (std::size_t i = 0; i < best_.script.size(); ++i) {
-        if (selects(best_.script[i])) indexes.push_back(i);
+      for (std::size_t i = 0; i < best().script.size(); ++i) {
+        if (selects(best().script[i])) indexes.push_back(i);
       }
       return indexes;
     };
-    return remove_in_chunks(
+    return check::remove_in_chunks(
         [&] { return selected().size(); },
         [&](std::size_t begin, std::size_t end) {
           const std::vector<std::size_t> all = selected();
@@ -273,9 +235,9 @@ class FaultReducer {
 
   // Tries the other faults at their times, and then at their messages.
   bool remove_entries(const std::vector<std::size_t>& indexes) {
-    if (is_stopped()) return false;
-    const Setup before = best_;
-    const Setup whole = continued(best_);
+    if (shrinker_.is_stopped()) return false;
+    const Setup before = best();
+    const Setup whole = continued(best());
     std::vector<bool> goes(whole.script.size() + 1);
     for (const std::size_t i : indexes) goes[i] = true;
     // The end of an outage goes with it, unless another outage shares that end.
@@ -298,47 +260,51 @@ class FaultReducer {
     }
     const auto is_fair = [&] {
       if (!is_request(whole.script[indexes.front()]) ||
-          !may_lack_requests(own_, {finding_.property, finding_.kind, best_}, control_))
+          !may_lack_requests(own_, {shrinker_.property(), shrinker_.kind(), best()}, control_))
         return true;
-      best_ = before;
+      shrinker_.revert_to(before);
       return false;
     };
     if (attempt(rest)) return is_fair();
 
     const std::int64_t faults = faults_in(rest, own_);
     if (faults == 0 || faults > std::int64_t{moved_faults_max}) return false;
-    std::vector<FaultAddress> addresses = addresses_of_faults(best_, own_);
+    std::vector<FaultAddress> addresses = addresses_of_faults(best(), own_);
     std::erase_if(addresses, [&](const FaultAddress& one) { return goes[one.entry]; });
     for (FaultAddress& address : addresses) address.entry = new_index[address.entry];
-    steps_ += (addresses.size() + 1) * session_->steps();
-    return attempt(place_faults(rest, own_, addresses, 0, search_steps_).run) && is_fair();
+    shrinker_.add_work((addresses.size() + 1) * shrinker_.latest_steps());
+    const std::uint64_t search_steps = 2 * shrinker_.first_run().steps() + 1'000;
+    return attempt(place_faults(rest, own_, addresses, 0, search_steps).run) && is_fair();
   }
 
+  check::Shrinker& shrinker_;
   const Setup& own_;
   const check::FaultRules* rules_;
-  const fuzz::Finding& finding_;
-  check::Patience patience_;
   const SearchControl& control_;
-  std::unique_ptr<Session> session_;
-  Setup best_;
-  std::size_t place_ = 0;  // of the property
-  std::string error_place_;
-  std::uint64_t search_steps_ = 0;
-  std::uint64_t steps_ = 0;
 };
 
 }  // namespace
 
-NeededFaults with_needed_faults(const Setup& own, const check::FaultRules* rules,
-                                const fuzz::Finding& finding, const SearchControl& control) {
-  // Little patience is fast, but can turn a run that is stuck into one that is only slow.
-  for (const check::Patience patience : {check::Patience::shrinking, check::Patience::verdict}) {
-    NeededFaults needed = FaultReducer(own, rules, finding, patience, control).reduce();
-    if (finding.kind != PropertyKind::finally || needed.run == finding.setup ||
-        fuzz::is_confirmed({finding.property, finding.kind, needed.run}, make_session, control))
-      return needed;
-  }
-  return {finding.setup, false};
+check::Shrunk shrink_counterexample(const Setup& own, const check::FaultRules* rules,
+                                    const fuzz::Finding& finding, const SearchControl& control,
+                                    const check::OnShrink& on_shrink) {
+  // The needed faults matter more to the reader than tidy times, so they come first and get more
+  // time.
+  const SearchControl longer = control.with_grace_period();
+  bool is_minimal = true;
+  const auto reduce = [&](check::Shrinker& shrinker) {
+    const auto keep_needed_faults = [&] {
+      if (own.code.text != nullptr) FaultPasses(shrinker, own, rules, longer).apply();
+      is_minimal = shrinker.result().finished;
+    };
+    keep_needed_faults();
+    if (prescribes_steps(shrinker.best(), own)) return;
+    if (fuzz::tidy_finding(shrinker, own, rules, make_session, control) || own.code.text == nullptr)
+      keep_needed_faults();
+  };
+  check::Shrunk shrunk = fuzz::shrink_finding(finding, reduce, make_session, longer, on_shrink);
+  shrunk.finished = is_minimal;
+  return shrunk;
 }
 
 // The same requests must satisfy the property without the faults. If the run has no fault, a run

@@ -11,9 +11,11 @@
 #include "core/fuzz/long_run.h"
 #include "core/recording/recording.h"
 #include "core/run/design_info.h"
+#include "core/run/node_semantics.h"
 #include "core/scenario/registry.h"
 #include "core/search/check_search.h"
 #include "core/search/verify_findings.h"
+#include "core/search/verify_in_node.h"
 #include "core/search/verify_model_checks.h"
 
 namespace netsplit {
@@ -47,6 +49,8 @@ constexpr std::uint64_t script_step_work = 5;
 // Even after a proof, this many runs show which handlers never run.
 constexpr std::uint64_t runs_min = 200;
 constexpr std::uint64_t checker_turn_work = 250;
+// The search with the semantics of Node.js gets this part of the time, if it is needed.
+constexpr std::int64_t node_time_divisor = 10;
 constexpr std::int64_t memory_shares = 3;  // the fuzzer and the two model checkers
 
 bool is_listed(const std::vector<std::string>& names, std::string_view name) {
@@ -95,7 +99,10 @@ class Verifier {
         control_(control),
         on_progress_(on_progress),
         findings_(scenario, report_, control,
-                  [this](std::int64_t, const Setup&) { report_progress(); }) {
+                  [this](std::int64_t, const Setup&) { report_progress(); },
+                  {request.explains_every_message ? ExplainOptions::Detail::every_message
+                                                  : ExplainOptions::Detail::calls,
+                   request.file}) {
     control_.bytes_max /= memory_shares;
     report_.properties = std::move(properties);
     options_ = {{}, scenario.fault_model, request.seed, request.runs_max, sweep_percent};
@@ -113,10 +120,12 @@ class Verifier {
     report_.is_fruitless = random_->activity().is_fruitless;
     SearchControl probed = control_;
     probed.execute = timed_probe_.watching(control_.execute);
-    TimedChecks timed(findings_, random_->activity(), probed, report_);
+    TimedChecks timed({findings_, random_->initial(), random_->activity(), probed, report_,
+                       request_.forced_reductions});
     SearchControl probed_untimed = control_;
     probed_untimed.execute = untimed_probe_.watching(control_.execute);
-    UntimedChecks untimed(findings_, random_->activity(), probed_untimed, report_);
+    UntimedChecks untimed({findings_, random_->initial(), random_->activity(), probed_untimed,
+                           report_, request_.forced_reductions});
     // The scenario's own run comes first, and is repeated for each property that it violates.
     while (take_random_turn() && is_running()) exclude_decided();
     while (follow_long_run() && is_running()) exclude_decided();
@@ -143,8 +152,10 @@ class Verifier {
         }
       }
       exclude_decided();
+      reserve_time_for_node();
     }
     conclude();
+    if (saving_may_matter_) verify_as_in_node(scenario_, request_, node_control(), report_);
     return std::move(report_);
   }
 
@@ -373,6 +384,26 @@ class Verifier {
         [](const VerifiedProperty& one) { return one.name == "no_fault" && one.counterexample; });
   }
 
+  void reserve_time_for_node() {
+    if (saving_may_matter_ || !is_script() || has_node_semantics(*scenario_.setup.code.text))
+      return;
+    saving_may_matter_ = random_->initial().protocol().design->has_shared_initial_state ||
+                         random_->tally().coverage.saving_may_matter ||
+                         single_faults_->tally().coverage.saving_may_matter ||
+                         timed_probe_.coverage().saving_may_matter ||
+                         untimed_probe_.coverage().saving_may_matter;
+    if (!saving_may_matter_ || !control_.deadline_ms) return;
+    node_ms_ = *control_.deadline_ms / node_time_divisor;
+    *control_.deadline_ms -= node_ms_;
+  }
+
+  SearchControl node_control() const {
+    SearchControl control = control_;
+    control.bytes_max *= memory_shares;
+    if (control.deadline_ms) control.deadline_ms = control.elapsed_ms() + node_ms_;
+    return control;
+  }
+
   void conclude() {
     using Stop = VerifyReport::Stop;
     report_.stop = is_decided()                ? Stop::decided
@@ -422,6 +453,8 @@ class Verifier {
   SearchControl control_;  // with the memory budget of one search
   const OnVerifyProgress& on_progress_;
   std::int64_t switched_ms_ = 0;
+  bool saving_may_matter_ = false;
+  std::int64_t node_ms_ = 0;
   VerifyReport report_;
   VerifyFindings findings_;
   fuzz::Options options_;

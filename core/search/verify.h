@@ -5,10 +5,12 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "core/base/fields.h"
+#include "core/check/check.h"
 #include "core/fuzz/fuzzer.h"
 #include "core/fuzz/single_fault_stage.h"
 #include "core/search/evidence.h"
@@ -24,7 +26,10 @@ struct VerifyRequest {
   // the result is then the same on every machine.
   std::uint64_t runs_max = UINT64_MAX;
   std::uint64_t states_max = UINT64_MAX;  // of both model checkers together
-  FIELDS(properties, seed, runs_max, states_max)
+  bool explains_every_message = false;
+  std::string file = {};                // the name of the script, for explanations
+  std::uint32_t forced_reductions = 0;  // for tests; see TimedReductions::forced
+  FIELDS(properties, seed, runs_max, states_max, explains_every_message, file, forced_reductions)
 };
 
 struct VerifiedProperty : Evidence {
@@ -48,13 +53,18 @@ struct VerifyReport {
   std::vector<Untried> untried;
   std::vector<fuzz::Handler> handlers_not_run;
   std::vector<std::string> not_reached;
-  std::uint64_t states = 0;  // that the model checkers visited
-  std::string unsupported;   // why the timed check cannot explore this scenario; may be empty
+  std::uint64_t states = 0;   // that the model checkers visited
+  std::string unsupported;    // why the timed check cannot explore this scenario; may be empty
   bool is_fruitless = false;  // no client operation succeeds in the scenario's own run
   bool reached_memory_limit = false;  // a model checker did
-  bool has_refuted_proof = false;     // a simulated run contradicts a model checker
+  // Why the proofs were withdrawn. After the first time, the checks use no reductions.
+  std::vector<Phrase> withdrawals;
+  std::uint64_t audit_runs = 0;
+  std::int64_t audit_ms = 0;  // 0 without a time limit, so that such a report is reproducible
+  std::set<check::FailedPrecondition> failed_preconditions;
   Stop stop{};
 
+  bool may_have_proofs() const { return withdrawals.size() < 2; }
   RunVerdict verdict() const;
 };
 

@@ -57,11 +57,13 @@ bool includes(const Proof& proof, const Counterexample& counterexample,
 }  // namespace
 
 VerifyFindings::VerifyFindings(const Scenario& scenario, VerifyReport& report,
-                               const SearchControl& control, check::OnShrink on_shrink)
+                               const SearchControl& control, check::OnShrink on_shrink,
+                               ExplainOptions explain)
     : scenario_(scenario),
       report_(report),
       control_(control.with_grace_period()),
-      on_shrink_(std::move(on_shrink)) {
+      on_shrink_(std::move(on_shrink)),
+      explain_(std::move(explain)) {
   check::FaultModel others = check::default_fault_model();
   if (const std::optional<check::FaultModel>& model = scenario.fault_model) {
     rules_.emplace_back(*model, scenario.setup);
@@ -87,34 +89,6 @@ const check::FaultRules& VerifyFindings::rules_of(const VerifiedProperty& proper
 
 bool VerifyFindings::wants_simpler(const VerifiedProperty& property) const {
   return simplifiable_.contains(&property);
-}
-
-// The needed faults matter more to the reader than tidy times, so they come first and get more
-// time.
-NeededFaults VerifyFindings::shrunk(const VerifiedProperty& property, Setup run,
-                                    const check::FaultRules* rules) const {
-  const Setup& own = scenario_.setup;
-  const SearchControl longer = control_.with_grace_period();
-  fuzz::Finding finding{property.name, property.kind, std::move(run)};
-  bool is_minimal = true;
-  const auto keep_needed_faults = [&] {
-    if (own.code.text == nullptr) return;
-    NeededFaults needed = with_needed_faults(own, rules, finding, longer);
-    is_minimal = needed.is_minimal;
-    finding.setup = std::move(needed.run);
-  };
-  keep_needed_faults();
-  if (!prescribes_steps(finding.setup, own)) {
-    const Result<check::Shrunk> smaller =
-        fuzz::shrink_finding(own, rules, finding, make_session, control_, on_shrink_);
-    if (smaller && smaller.value().setup != finding.setup) {
-      finding.setup = smaller.value().setup;
-      keep_needed_faults();
-    }
-    if (own.code.text == nullptr)
-      return {std::move(finding.setup), smaller && smaller.value().finished};
-  }
-  return {fuzz::with_early_end(finding, make_session, longer), is_minimal};
 }
 
 bool VerifyFindings::offer(VerifiedProperty& property, Setup run, Counterexample::Source source) {
@@ -195,8 +169,10 @@ bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexampl
   const check::FaultRules& rules = rules_of(property);
   // A run that follows an untimed path has many delays, most of which do not matter.
   const bool is_inside = !rules.exceeded_by(run);
-  NeededFaults needed = shrunk(property, std::move(run), is_inside ? &rules : nullptr);
-  run = std::move(needed.run);
+  check::Shrunk needed =
+      shrink_counterexample(scenario_.setup, is_inside ? &rules : nullptr,
+                            {property.name, property.kind, std::move(run)}, control_, on_shrink_);
+  run = std::move(needed.setup);
   const std::unique_ptr<Session> replay = make_session(run).value();
   replay->run_unrecorded(std::make_shared<const Setup>(run));
   if (rules.exceeded_by(run, replay->counters())) return false;
@@ -218,7 +194,9 @@ bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexampl
   counterexample.injected = rules.injected_in(run);
   counterexample.found = std::move(found).value();
   describe_steps(property, counterexample);
-  if (proof && includes(*proof, counterexample, rules, scenario_.setup)) withdraw_proofs();
+  if (proof && includes(*proof, counterexample, rules, scenario_.setup))
+    withdraw_proofs(
+        phrase("a model checker missed a run that violates {}", {supplied(property.name)}));
   if (property.kind == PropertyKind::finally) {
     counterexample.remark = joined(
         std::array{counterexample.remark,
@@ -228,7 +206,7 @@ bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexampl
                                 "does not satisfy the property either.")},
         " ");
   }
-  if (!needed.is_minimal && counterexample.faults > 1) {
+  if (!needed.finished && counterexample.faults > 1) {
     counterexample.remark =
         joined(std::array{counterexample.remark,
                           phrase("Shrinking stopped early, so some faults may not be needed.")},
@@ -250,8 +228,8 @@ bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexampl
 }
 
 // The model checkers have missed a run, which could violate any other property too.
-void VerifyFindings::withdraw_proofs() {
-  report_.has_refuted_proof = true;
+void VerifyFindings::withdraw_proofs(Phrase why) {
+  report_.withdrawals.push_back(std::move(why));
   for (VerifiedProperty& property : report_.properties)
     property.proof = property.timed_part = property.untimed_part = std::nullopt;
 }
@@ -259,15 +237,12 @@ void VerifyFindings::withdraw_proofs() {
 void VerifyFindings::describe_steps(const VerifiedProperty& property,
                                     Counterexample& counterexample) const {
   const Setup& run = counterexample.found.scenario.setup;
-  counterexample.explanation = explain_run(*make_session(run).value(), property.name);
+  counterexample.explanation = explain_run(*make_session(run).value(), property.name, explain_);
   counterexample.remark = {};
   const Setup& own = scenario_.setup;
   const auto is_injected = [&](const Input& entry) {
-    const bool begins_fault = check::counted_kind(entry.action) ||
-                              check::cuts_links(entry.action) ||
-                              (entry.action == Action::clock_drift && entry.ppm != 0);
-    return begins_fault && !rules_of(property).is_normal_latency(run, entry) &&
-           std::find(own.script.begin(), own.script.end(), entry) == own.script.end();
+    return check::begins_fault(entry) && !rules_of(property).is_normal_latency(run, entry) &&
+           is_injected_entry(entry, own);
   };
   if (counterexample.injected == 0) return;
   counterexample.faults =
@@ -281,7 +256,7 @@ void VerifyFindings::offer(VerifiedProperty& property, Proof proof) const {
                       one.reaches_model_limit, !one.assumes_partial_synchrony, one.until_us,
                       !one.assumes_exact_latencies);
   };
-  if (property.counterexample || report_.has_refuted_proof) return;
+  if (property.counterexample || !report_.may_have_proofs()) return;
   proof.has_one_workload = !scenario_.setup.workload.empty();
   if (!property.proof || strength(proof) > strength(*property.proof)) property.proof = proof;
 }

@@ -16,7 +16,7 @@ class VerifyFindings {
  public:
   // The scenario and the report must outlive this.
   VerifyFindings(const Scenario& scenario, VerifyReport& report, const SearchControl& control,
-                 check::OnShrink on_shrink);
+                 check::OnShrink on_shrink, ExplainOptions explain = {});
 
   const Scenario& scenario() const { return scenario_; }
   std::vector<VerifiedProperty>& properties() { return report_.properties; }
@@ -34,13 +34,12 @@ class VerifyFindings {
   bool offer(VerifiedProperty& property, Setup run, Counterexample::Source source);
   // Keeps the stronger of this proof and the property's present one.
   void offer(VerifiedProperty& property, Proof proof) const;
+  // The model checkers then start again, or give up if they have already done so.
+  void withdraw_proofs(Phrase why);
 
  private:
-  NeededFaults shrunk(const VerifiedProperty& property, Setup run,
-                      const check::FaultRules* rules) const;
   bool confirm(VerifiedProperty& property, const Setup& run) const;
   bool accept(VerifiedProperty& property, Setup run, Counterexample::Source source);
-  void withdraw_proofs();
   void judge_other_properties(const VerifiedProperty& violated);
   Setup continued(const VerifiedProperty& violated) const;
   void describe_steps(const VerifiedProperty& property, Counterexample& counterexample) const;
@@ -49,6 +48,7 @@ class VerifyFindings {
   VerifyReport& report_;
   SearchControl control_;  // with the grace period
   check::OnShrink on_shrink_;
+  ExplainOptions explain_;
   std::vector<check::FaultRules> rules_;
   std::set<const VerifiedProperty*> simplifiable_;
 };

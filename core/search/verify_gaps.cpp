@@ -42,18 +42,10 @@ TriedCall call_at(std::string_view source, std::int64_t given_offset, std::strin
   for (int dots = 0; begin > 0; --begin) {
     if (!is_word_byte(source[begin - 1]) && (source[begin - 1] != '.' || ++dots > 1)) break;
   }
-  const SourcePlace place = source_place(source, begin);
-  TriedCall call{{},
-                 place.line,
-                 place.column,
-                 std::string(source.substr(begin, offset - begin)),
-                 std::move(request)};
+  BundlePlace place = place_in_bundle(source, static_cast<std::int64_t>(begin));
+  TriedCall call{std::move(place.file), place.line, place.column,
+                 std::string(source.substr(begin, offset - begin)), std::move(request)};
   if (call.code.empty()) call.code = call.request;
-  for (const BundledFile& file : bundled_files(source)) {
-    if (offset < file.begin || offset >= file.end) continue;
-    call.file = file.path;
-    call.line -= file.lines_before;
-  }
   return call;
 }
 
@@ -94,8 +86,7 @@ void add_untried_expiries(const Exercised& exercised, std::vector<Untried>& untr
   const Time fault_us = exercised.longest_fault_us;
   std::map<NodeId, Time> longest_us;
   for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
-    const std::string& name = run.protocol().timers[static_cast<std::size_t>(timer.second)].name;
-    if (name != "timeout" && length_us >= fault_us)
+    if (length_us >= fault_us)
       longest_us[timer.first] = std::max(longest_us[timer.first], length_us);
   }
   for (const auto& [node, length_us] : longest_us) {
@@ -255,11 +246,19 @@ bool has_exact_latencies(const Setup& setup, const check::FaultRules& rules) {
          is_fixed(setup.network) && std::all_of(setup.links.begin(), setup.links.end(), is_fixed);
 }
 
+Phrase line_phrase(const Setup& setup, std::int64_t offset) {
+  if (offset == 0) return phrase("the script");
+  const BundlePlace place = place_in_bundle(*setup.code.text, offset);
+  if (place.file.empty()) return phrase("line {}", {place.line});
+  return supplied(place.file + ":" + std::to_string(place.line));
+}
+
 std::vector<TriedCall> tried_calls(const Exercised& exercised) {
   auto sites = exercised.coverage.calls;
   for (const std::int64_t offset : design_of(exercised).calls) {
     const auto next = sites.lower_bound({offset, ""});
-    if (next == sites.end() || next->first.first != offset) sites[{offset, ""}];
+    const bool has_called = next != sites.end() && next->first.first == offset;
+    if (!has_called && !exercised.coverage.other_calls.contains(offset)) sites[{offset, ""}];
   }
   std::vector<TriedCall> calls;
   for (const auto& [site, call] : sites) {

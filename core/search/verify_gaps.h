@@ -46,6 +46,9 @@ struct Exercised {
   Time affordable_fault_us = 0;  // the same without the model
 };
 
+// "line 5", or "shop.js:5" in an imported file. Requires: the setup has a script, or `offset` is 0.
+Phrase line_phrase(const Setup& setup, std::int64_t offset);
+
 // In the order of the source.
 std::vector<TriedCall> tried_calls(const Exercised& exercised);
 std::vector<Untried> untried_conditions(const Exercised& exercised);

@@ -8,6 +8,7 @@
 #include "core/check/fault_bounds.h"
 #include "core/check/run_check.h"
 #include "core/faults/latency_bound.h"
+#include "core/fuzz/proof_audit.h"
 #include "core/run/design_info.h"
 #include "core/scenario/registry.h"
 
@@ -21,7 +22,8 @@ constexpr std::uint32_t verified_faults_max = 10;
 constexpr std::uint32_t verified_repeats_max = 2;
 constexpr std::uint64_t first_states_max = 10'000;
 constexpr std::uint64_t atomic_states_max = 200'000;
-constexpr std::uint64_t paced_seeds = 16;  // for a path that depends on a handler's choices
+constexpr std::uint32_t audited_faults_max = 3;  // of a proof for any number
+constexpr std::uint64_t paced_seeds = 16;        // for a path that depends on a handler's choices
 
 // The costs, in the unit of CheckSeries::advance.
 constexpr std::uint64_t timed_transition_work = 4;
@@ -123,23 +125,34 @@ const check::CheckedProperty& checked_as(const check::CheckReport& report,
 
 }  // namespace
 
-CheckSeries::CheckSeries(bool is_timed, VerifyFindings& findings, const SearchControl& control,
-                         VerifyReport& report)
-    : findings_(findings),
-      control_(control),
-      setup_(findings.scenario().setup),
+CheckSeries::CheckSeries(bool is_timed, const CheckSurroundings& around)
+    : findings_(around.findings),
+      activity_(around.activity),
+      control_(around.control),
+      reductions_{.forced = around.forced_reductions},
+      setup_(findings_.scenario().setup),
       is_timed_(is_timed),
-      report_(report) {
+      report_(around.report),
+      initial_(around.initial),
+      protocol_(*protocol_of(setup_).value().checked) {
+  protocol_.reached = &reached_;
   setup_.workload.clear();  // its requests are in the schedule
-  const DesignInfo* design = protocol_of(setup_).value().checked->info->design;
+  const DesignInfo* design = protocol_.info->design;
   is_design_ = design != nullptr && !design->parts.empty();
 }
 
 std::uint64_t CheckSeries::advance(std::uint64_t work) {
   NETSPLIT_ASSERT(has_work());
   work_ = 0;
-  if (!is_in_check()) start_stage();
-  while (is_in_check() && work_ < work && !control_.should_stop()) {
+  if (must_start_over()) {
+    known_withdrawals_ = report_.withdrawals.size();
+    check_.reset();
+    beyond_.clear();
+    reductions_ = {check::TimedReductions::zone_inclusion};
+    start_over();
+  }
+  if (!is_in_check() && has_stage()) start_stage();
+  while (is_in_check() && !must_start_over() && work_ < work && !control_.should_stop()) {
     if (std::none_of(attempt_.properties.begin(), attempt_.properties.end(),
                      [&](const VerifiedProperty* one) { return is_wanted(*one); })) {
       check_.reset();
@@ -172,13 +185,13 @@ void CheckSeries::Attempt::keep_only(PropertyKind kind) {
 
 bool CheckSeries::is_wanted(const VerifiedProperty& property) const {
   return (property.is_open() || (is_timed_ && findings_.wants_simpler(property))) &&
-         !beyond_.contains(property.name) && !report_.has_refuted_proof;
+         !beyond_.contains(property.name) && report_.may_have_proofs();
 }
 
 auto CheckSeries::prepare(const check::FaultRules& rules, std::uint32_t faults,
                           bool uses_timed_model) const -> Attempt {
-  Attempt attempt{&rules, setup_, {}, {}};
-  for (const check::PropertyEntry& entry : protocol_of(setup_).value().checked->properties) {
+  Attempt attempt{&rules, setup_, {}, {}, faults};
+  for (const check::PropertyEntry& entry : protocol_.properties) {
     VerifiedProperty* property = findings_.find(entry.name);
     const bool can_check =
         entry.kind == PropertyKind::always || entry.kind == PropertyKind::finally;
@@ -192,6 +205,7 @@ auto CheckSeries::prepare(const check::FaultRules& rules, std::uint32_t faults,
   if (uses_timed_model) {
     check::TimedBounds& bounds = attempt.options.timed.emplace();
     bounds.starts_without_faults = bounds.proves_liveness = false;
+    bounds.reductions = reductions_;
   }
   attempt.options.limits.stop_at_violation = false;
   attempt.options.limits.bytes_max = control_.bytes_max;
@@ -209,11 +223,15 @@ void CheckSeries::start(Attempt attempt) {
     beyond_.insert(found.name);
     offer_path(*property, found.way->setup);
   };
+  attempt_.options.on_failed_precondition = [this](const check::FailedPrecondition& failed) {
+    if (is_timed_ && is_design_) report_.failed_preconditions.insert(failed);
+  };
+  reached_.clear();
   work_ += stage_work;
   counted_ = {};
   Result<std::unique_ptr<check::ModelCheck>> started =
-      check::start_check({*protocol_of(setup_).value().checked, attempt_.setup, attempt_.options,
-                          control_, [this](const check::Progress& progress) { count(progress); }});
+      check::start_check({protocol_, attempt_.setup, attempt_.options, control_,
+                          [this](const check::Progress& progress) { count(progress); }});
   if (!started) return finish(started.failure());
   check_ = std::move(started).value();
 }
@@ -242,12 +260,51 @@ void CheckSeries::finish(const Result<check::CheckReport>& made) {
          !has_held(checked_as(made.value(), *property))))
       beyond_.insert(property->name);
   }
-  if (made) conclude(made.value());
+  if (made && !must_start_over() && (!is_complete || passes_audit(made.value())))
+    conclude(made.value());
+}
+
+// A check that has left some runs out proves nothing, and needs no audit.
+bool CheckSeries::passes_audit(const check::CheckReport& report) {
+  if (report.uses_grid || !report.limits.empty()) return true;
+  const check::CheckOptions& options = attempt_.options;
+  const bool is_endless = options.timed && options.timed->is_endless;
+  fuzz::AuditedCheck audited{reached_, {}, attempt_.setup, *attempt_.rules};
+  for (const VerifiedProperty* property : attempt_.properties) {
+    if (has_held(checked_as(report, *property))) audited.properties.push_back(property->place);
+  }
+  if (audited.properties.empty()) return true;
+  audited.kinds = check::injected_kinds(options);
+  audited.faults = is_endless && options.timed->ignores_time ? audited_faults_max : attempt_.faults;
+  if (options.timed && !is_endless) audited.until_us = attempt_.setup.until_us;
+  if (report.exploration.held_back > 0) audited.repeats = options.repeats;
+  audited.has_judged_loops = is_endless;
+
+  const std::int64_t begin_ms = control_.elapsed_ms();
+  const std::uint64_t transitions_per_step = options.timed ? 16 : 64;
+  const fuzz::Audit audit = fuzz::audit_check(audited, initial_, activity_,
+                                              report.exploration.generated / transitions_per_step,
+                                              control_.with_grace_period());
+  report_.audit_runs += audit.runs;
+  if (control_.deadline_ms) report_.audit_ms += control_.elapsed_ms() - begin_ms;
+  if (audit.missed) {
+    findings_.withdraw_proofs(
+        phrase("in a simulated run, {} reads data that a model checker never reached",
+               {supplied(std::string(protocol_.properties[*audit.missed].name))}));
+  }
+  return audit.is_finished && !audit.missed;
 }
 
 bool TimedChecks::has_stage() const {
   return !level_.kinds_left.empty() ||
          levels_started_ / findings_.all_rules().size() <= verified_faults_max;
+}
+
+void TimedChecks::start_over() {
+  levels_started_ = 0;
+  level_ = {};
+  states_.clear();
+  exhausted_.clear();
 }
 
 // A run with one fault has only one kind, so a design gets a check for each kind. Pauses cause the
@@ -296,7 +353,6 @@ void TimedChecks::start_check(FaultSet kinds) {
   allow_only(attempt.options, kinds);
   check::TimedBounds& bounds = *attempt.options.timed;
   bounds.is_endless = bounds.proves_liveness = is_endless_;
-  bounds.reductions = reductions_;
   attempt.setup.until_us = horizon_us();
   if (is_design()) attempt.expected_states = growth_min * states_[level_.rules];
   start(std::move(attempt));
@@ -377,16 +433,21 @@ void TimedChecks::start_liveness_proof() {
   start(std::move(attempt));
 }
 
-UntimedChecks::UntimedChecks(VerifyFindings& findings, const check::Activity& activity,
-                             const SearchControl& control, VerifyReport& report)
-    : CheckSeries(false, findings, control, report) {
-  if (protocol_of(setup_).value().checked->needs_trace) return;
-  for (std::size_t rules = 0; rules < findings.all_rules().size(); ++rules)
-    add_stage({first_states_max, 0, 0, rules});
+UntimedChecks::UntimedChecks(const CheckSurroundings& around) : CheckSeries(false, around) {
+  start_over();
   // Without time, a node that never gives up would fill the network with its requests.
   tries_atomic_calls_ =
-      is_design() && activity.us_per_step == never_us &&
-      (possible_kinds(findings.all_rules().front()) & set_of(FaultKind::duplicate)) == 0;
+      is_design() && activity_.us_per_step == never_us &&
+      (possible_kinds(findings_.all_rules().front()) & set_of(FaultKind::duplicate)) == 0;
+}
+
+void UntimedChecks::start_over() {
+  tries_atomic_calls_ = false;
+  stages_.clear();
+  known_stages_.clear();
+  if (protocol_of(setup_).value().checked->needs_trace) return;
+  for (std::size_t rules = 0; rules < findings_.all_rules().size(); ++rules)
+    add_stage({first_states_max, 0, 0, rules});
 }
 
 void UntimedChecks::start_atomic_check() {

@@ -13,20 +13,29 @@
 
 #include "core/activity/activity.h"
 #include "core/check/model_check.h"
+#include "core/check/reached_data.h"
 #include "core/search/verify_findings.h"
 
 namespace netsplit {
 
+// The referenced objects must outlive the checks.
+struct CheckSurroundings {
+  VerifyFindings& findings;
+  const Session& initial;  // at the beginning of the scenario's own run
+  const check::Activity& activity;
+  const SearchControl& control;
+  VerifyReport& report;
+  std::uint32_t forced_reductions = 0;
+};
+
 // A series of model checks, of which at most one is in progress.
 class CheckSeries {
  public:
-  // The arguments must outlive this.
-  CheckSeries(bool is_timed, VerifyFindings& findings, const SearchControl& control,
-              VerifyReport& report);
+  CheckSeries(bool is_timed, const CheckSurroundings& around);
   virtual ~CheckSeries() = default;
 
   bool is_in_check() const { return check_ != nullptr; }
-  bool has_work() const { return is_in_check() || has_stage(); }
+  bool has_work() const { return is_in_check() || has_stage() || must_start_over(); }
   // Continues until it has done at least this much work, has finished a check or is stopped.
   // Returns the work done, in about microseconds of one core. Requires: has_work().
   std::uint64_t advance(std::uint64_t work);
@@ -40,6 +49,7 @@ class CheckSeries {
     Setup setup;
     check::CheckOptions options;
     std::vector<VerifiedProperty*> properties;
+    std::uint32_t faults = 0;
     std::uint64_t expected_states = 0;  // a low estimate
 
     void keep_only(PropertyKind kind);
@@ -47,6 +57,7 @@ class CheckSeries {
 
   virtual bool has_stage() const = 0;
   virtual void start_stage() = 0;
+  virtual void start_over() = 0;
   virtual void offer_path(VerifiedProperty& property, const Setup& path) = 0;
   // Draws the conclusions from the check of `attempt_`. It may start another check.
   virtual void conclude(const check::CheckReport& report) = 0;
@@ -57,12 +68,16 @@ class CheckSeries {
   void start(Attempt attempt);
 
   VerifyFindings& findings_;
+  const check::Activity& activity_;
   const SearchControl& control_;
+  check::TimedReductions reductions_;  // what the earlier checks have found out
   Setup setup_;
   Attempt attempt_;
   check::Progress counted_{};
 
  private:
+  bool must_start_over() const { return known_withdrawals_ < report_.withdrawals.size(); }
+  bool passes_audit(const check::CheckReport& report);
   bool is_wanted(const VerifiedProperty& property) const;
   void count(const check::Progress& progress);
   void finish(const Result<check::CheckReport>& made);
@@ -70,19 +85,20 @@ class CheckSeries {
   bool is_timed_;
   bool is_design_ = false;
   VerifyReport& report_;
+  const Session& initial_;
+  check::CheckedProtocol protocol_;  // it adds to `reached_`
+  check::ReachedData reached_{protocol_};
+  std::size_t known_withdrawals_ = 0;
   std::unique_ptr<check::ModelCheck> check_;
   std::set<std::string> beyond_;  // the properties that these checks can say nothing more about
-  std::uint64_t work_ = 0;  // of the current call of advance()
+  std::uint64_t work_ = 0;        // of the current call of advance()
 };
 
 // Runs the timed check with ever more faults, until there is nothing left for it to decide.
 class TimedChecks final : public CheckSeries {
  public:
-  TimedChecks(VerifyFindings& findings, const check::Activity& activity,
-              const SearchControl& control, VerifyReport& report)
-      : CheckSeries(true, findings, control, report),
-        activity_(activity),
-        is_endless_(is_design()) {}
+  explicit TimedChecks(const CheckSurroundings& around)
+      : CheckSeries(true, around), is_endless_(is_design()) {}
 
   // The number of faults that the check is exploring.
   std::uint32_t faults() const { return faults_; }
@@ -107,27 +123,25 @@ class TimedChecks final : public CheckSeries {
   Time horizon_us() const;
   bool has_stage() const override;
   void start_stage() override;
+  void start_over() override;
   void offer_path(VerifiedProperty& property, const Setup& path) override;
   void conclude(const check::CheckReport& report) override;
   Proof derive_proof();
   void start_liveness_proof();
 
-  const check::Activity& activity_;
   std::size_t levels_started_ = 0;
   std::uint32_t faults_ = 0;
   Level level_;
   check::FaultSet kinds_ = 0;                                 // of the current check
   std::map<const check::FaultRules*, std::uint64_t> states_;  // of the latest complete level
   bool is_endless_;                                           // until such a check gives up
-  check::TimedReductions reductions_;             // what the earlier checks have found out
   std::set<const check::FaultRules*> exhausted_;  // more faults would add nothing under these rules
 };
 
 // A check that reaches its state limit is repeated later with a higher limit.
 class UntimedChecks final : public CheckSeries {
  public:
-  UntimedChecks(VerifyFindings& findings, const check::Activity& activity,
-                const SearchControl& control, VerifyReport& report);
+  explicit UntimedChecks(const CheckSurroundings& around);
 
   // A design's first check uses atomic calls, and covers any number of faults.
   bool is_in_atomic_check() const {
@@ -145,6 +159,7 @@ class UntimedChecks final : public CheckSeries {
 
   bool has_stage() const override { return !stages_.empty(); }
   void start_stage() override;
+  void start_over() override;
   void offer_path(VerifiedProperty& property, const Setup& path) override;
   void conclude(const check::CheckReport& report) override;
   void add_stage(Stage stage);

@@ -10,6 +10,19 @@
 
 namespace netsplit {
 
+// What the timed model's reductions assume that a script does not do. `peer` is the node concerned.
+enum class Precondition : std::uint8_t {
+  no_clock_read,
+  no_call_number_read,
+  no_transaction_id_read,
+  no_node_identified,
+  no_wait_for_condition,
+  only_states_read,  // by properties
+  stateless_service,
+  built_in_part,
+  plain_schedule,  // it has only requests, and no link is FIFO
+};
+
 struct Observation {
   // async_runtime.js uses the numbers of the kinds up to `selected_something`.
   enum class Kind : std::uint8_t {
@@ -28,10 +41,20 @@ struct Observation {
     helper_created,
     selected_nothing,
     selected_something,
+    // The script's own code has done something, at the offset `value` of the source.
+    call_site_reached,    // without calling a part there
+    call_number_read,     // in a simulated run too
+    precondition_failed,  // only in a model check; `number` is a Precondition
+    // A handler has used an order of keys or a shared object, and saving a state preserves neither.
+    saving_may_matter,
+    saving_mattered,      // with the semantics of Node.js; `text` is the warning, with its place
+    constant_changed,     // likewise
     simplification_used,  // `text` is its name in core/search/verify_gaps.cpp
 
     handler_ran,  // `number` counts the protocol's messages, then its timers, then its requests
     timer_set,    // `number` is the timer's kind
+    timeout_set,  // the same for the timeout of an awaited call
+    line_printed,
     wall_clock_read,
     operation_succeeded,
   };
@@ -60,6 +83,9 @@ class ProbeScope {
   ~ProbeScope();
   ProbeScope(const ProbeScope&) = delete;
   ProbeScope& operator=(const ProbeScope&) = delete;
+
+  // Passes an observation on to the probe that this scope has replaced.
+  void forward(NodeId node, const Observation& observation) const;
 
  private:
   Probe* outer_;

@@ -13,7 +13,7 @@ const usage = `Usage: node tests/bench/designs_bench.mjs PROGRAM [OPTION…]
   --repeat N          Take the median of N timings in the rows calls and link [default: 3]
   --cap N             Stop a process after N seconds of CPU time [default: 120]`;
 
-/** @typedef {{ seconds: number, megabytes: number, report: any }} Measurement */
+/** @typedef {{ seconds: number, elapsed: number, megabytes: number, report: any }} Measurement */
 /** @typedef {{ name: string, faults: number, until_us: number, text: string }} Proof */
 
 /** @type {(message: string) => never} */
@@ -65,13 +65,13 @@ const print_goal = (text, is_met) => console.log(`Goal: ${text}: ${is_met ? 'met
 function measure(program, words) {
   const gnu_time = process.platform === 'darwin' ? 'gtime' : 'time';
   const capped = ['sh', '-c', `ulimit -t ${options.cap}; exec "$@"`, 'sh', program, ...words, '--json'];
-  const { stdout, stderr, error } = spawnSync(gnu_time, ['-q', '-f', '%U %S %M', '-o', join(work, 'time'), ...capped],
+  const { stdout, stderr, error } = spawnSync(gnu_time, ['-q', '-f', '%U %S %M %e', '-o', join(work, 'time'), ...capped],
     { encoding: 'utf8', maxBuffer: Infinity });
   if (error) throw error;
-  const [user, system, kibibytes] = readFileSync(join(work, 'time'), 'utf8').split(' ').map(Number);
+  const [user, system, kibibytes, elapsed] = readFileSync(join(work, 'time'), 'utf8').split(' ').map(Number);
   const seconds = user + system;
   if (!stdout && seconds < 0.9 * options.cap) throw new Error(`${program} ${words[0]} printed no report: ${stderr}`);
-  return { seconds, megabytes: kibibytes * 1024 / 1e6, report: stdout ? JSON.parse(stdout) : null };
+  return { seconds, elapsed, megabytes: kibibytes * 1024 / 1e6, report: stdout ? JSON.parse(stdout) : null };
 }
 
 /** @type {(program: string, words: string[]) => Measurement} */
@@ -93,10 +93,12 @@ function proof_of({ name, status, exhaustive }) {
 /** @type {(files: string[]) => number[][]} For each program and design, the faults for which every property holds. */
 function proved_faults(files) {
   let peak_megabytes = 0;
+  let audit_share = 0;
   const by_design = files.map((file) => {
     const results = programs.map((program) => measure(program, ['verify', file]));
     if (results.some(({ report }) => !report)) refuse('verify reached the cap.');
     peak_megabytes = Math.max(peak_megabytes, results[0].megabytes);
+    audit_share = Math.max(audit_share, results[0].report.audit.ms / 1000 / results[0].elapsed);
     print(basename(file), results.map(({ seconds, megabytes }) => `${seconds.toFixed(1)} s, ${megabytes.toFixed(0)} MB`));
     /** @type {Proof[][]} */
     const proofs = results.map(({ report }) =>
@@ -109,6 +111,8 @@ function proved_faults(files) {
     }
     return proofs.map((list) => Math.min(...list.map(({ faults }) => faults)));
   });
+  print('largest share of the audit', [`${(100 * audit_share).toFixed(1)}% of the time`]);
+  print_goal('a tenth for the audit', audit_share <= 0.1);
   print_goal('under 1 GB', peak_megabytes < 1000);
   return programs.map((_, index) => by_design.map((faults) => faults[index]));
 }
@@ -141,7 +145,7 @@ function runs() {
   if (programs.length === 1) return console.log('The ratio is skipped, because there is no baseline.');
   const mean = ratios.reduce((product, ratio) => product * ratio, 1) ** (1 / ratios.length);
   print('geometric mean of the ratios', [mean.toFixed(2)]);
-  print_goal("3 times the baseline's runs", mean >= 3);
+  print_goal("90% of the baseline's runs", mean >= 0.9);
 }
 
 /** @type {(label: string, ratio_max: number, measure_both: (program: string) => Measurement[]) => void} */

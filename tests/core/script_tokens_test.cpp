@@ -27,6 +27,7 @@ TEST_CASE("script tokens: comments, strings, templates and regular expressions h
   CHECK(spelled("`a${ { b: `c` } }d`") == "<a> { b : <c> } <d> ");
   CHECK(spelled("return /[/]{/ ; a / b / c") == "return <[/]{> ; a / b / c ");
   CHECK(spelled("f(i++ / 2)") == "f ( i + + / 2 ) ");
+  CHECK(spelled("`a${/'/.test(b)}` / 2") == "<a> <'> . test ( b ) <> / 2 ");
 }
 
 TEST_CASE("script tokens: a source may end anywhere") {

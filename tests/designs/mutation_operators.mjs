@@ -2,7 +2,7 @@
 // returns its mutants as edits: { start, end, text }. Only the classes of a design are changed.
 import { parse } from 'acorn';
 
-function* descendants(node) {
+export function* descendants(node) {
   yield node;
   for (const child of Object.values(node).flat()) {
     if (typeof child?.type === 'string') yield* descendants(child);

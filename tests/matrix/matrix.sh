@@ -1,7 +1,7 @@
 # ./dev test --matrix: other toolchains, other browsers, and the repetitions that .ci/run leaves out.
 # ./dev sources this file. Each function matrix_NAME is one entry, and docs/building.md describes them.
 
-matrix_entries=(current clang macos node fetch sources wasm sweeps fixes servers browsers screens sanitizers packages)
+matrix_entries=(current clang macos node fetch sources wasm sweeps fixes proofs servers browsers screens sanitizers packages)
 long_sweeps='^((protocols/.*|script/challenge_library_test)\.slow|core/commuting_steps_test|scenarios/remedies_test'
 long_sweeps+='|script/(library_sweep|small_setups)_test|ui/lessons_played_test)$'
 toolchains=$PWD/.cache/toolchains
@@ -115,6 +115,14 @@ matrix_sweeps() {
 matrix_fixes() {
   build dev --target netsplit
   NETSPLIT_REPETITIONS=1 run_ctest dev -R '^challenges/mutations_test$'
+}
+
+# The tests run directly, because they exceed ctest's time limit.
+matrix_proofs() {
+  build dev --target netsplit doctests-quick
+  NETSPLIT_DESIGNS=200 build/dev/doctests/doctests-quick --test-case='design reductions: *,proof audit: *'
+  (cd tests/designs && cmake -D NPM=npm -P ../../cmake/npm_ci.cmake)
+  NETSPLIT_REWRITES=8 NETSPLIT=$PWD/build/dev/netsplit node tests/designs/rewrites_test.mjs
 }
 
 # Node runs the tests directly, because a long run can exceed ctest's time limit.

@@ -14,6 +14,15 @@ const local = (value, use) => `const x = ${value}; await pause(ctx); ${use}`;
 
 // These give the same result in both, without a warning.
 export const same = [
+  'const begin = Date.now(); await new Promise((resolve) => setTimeout(resolve, 30)); return [Date.now() - begin >= 25, Date.now() - begin < 10_000];',
+  'return await new Promise((resolve) => { setTimeout(resolve, 40, "late"); setTimeout(resolve, 0, "early"); });',
+  { fields: 'timer = null; n = 0;', body: 'this.timer = setTimeout(() => ++this.n, 200); setTimeout(() => this.n += 2, 1); await pause(ctx); clearTimeout(this.timer); clearTimeout(null); await new Promise((resolve) => setTimeout(resolve, 300)); return this.n;' },
+  { fields: 'timer = null;', body: 'await new Promise((resolve) => { this.timer = setTimeout(resolve, 1); }); const next = new Promise((resolve) => setTimeout(resolve, 1, "kept")); clearTimeout(this.timer); return next;' },
+  'const ids = [crypto.randomUUID(), crypto.randomUUID()]; return [ids[0].slice(0, 8) === ids[1].slice(0, 8), ids.map((id) => /^[\\da-f]{8}-[\\da-f]{4}-4[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$/.test(id))];',
+  // The order and the copy make no difference here.
+  stored('new Map([["b", 1], ["a", 2]])', 'let sum = 0; for (const n of this.x.values()) sum += n; return sum;'),
+  stored('new Set([2, 1])', 'const [one, other] = this.x; return Math.max(one, other);'),
+  { fields: 'all = [{ n: 1 }]; x = null;', body: 'this.x = this.all[0]; await pause(ctx); this.all = []; this.x.n++; return this.x;' },
   // Views may use the order of keys, however the function is written.
   { top: 'function views(w) { return w.x.keys().next().value; }', ...stored('new Map([["b", 1], ["a", 2]])', 'return this.x.size;') },
   // Constants keep their identity.
@@ -153,6 +162,12 @@ export const warned = [
   [stored('new Set([2, 1])', 'return [...this.x];'), /depends on the order/],
   [{ top: 'const first = (n, items) => [...items][n]; function oldest(set) { return first(0, set); }', ...stored('new Set([2, 1])', 'return oldest(this.x);') }, /depends on the order of \w+\.x/],
   [{ fields: 'x = null; oldest(map) { return map.keys().next().value; }', body: 'this.x = new Map([[2, 0], [1, 0]]); await pause(ctx); return this.oldest(this.x);' }, /depends on the order/],
+  [stored('new Set([2, 1])', 'const { x } = this, all = [x]; return [...all[0]][0];'), /depends on the order/],
+  [stored('{ ["k" + 2]: 1, ["k" + 1]: 2 }', 'const copy = { ...this.x }; await pause(ctx); for (const key in copy) return key;'), /depends on the order/],
+  [{ fields: 'a = { list: [] }; b = this.a;', body: 'const change = (one) => one.list.push(1); change(this.a); return this.b;' }, /are one object/],
+  [{ fields: 'a = {}; b = [this.a];', body: 'Object.assign(this.a, { n: 1 }); return this.b;' }, /are one object/],
+  [{ fields: 'a = { n: 1 }; b = this.a;', body: 'delete this.a.n; return this.b;' }, /are one object/],
+  [{ top: 'const NONE = new Set();', fields: 'x = NONE;', body: 'await pause(ctx); const { x } = this; x.add(1); return NONE.size;' }, /\.x holds a top-level constant/],
   [stored('-0', 'return Object.is(this.x, 0);'), /becomes 0 when it is saved/],
   [stored('-0', 'return 1 / this.x > 0;'), /becomes 0 when it is saved/],
   [{ top: 'const NONE = [];', ...stored('NONE', 'return new Set([NONE]).has(this.x);') }, /compares a constant with a copy/],
@@ -163,15 +178,14 @@ export const warned = [
 
 // These run in Node, but Netsplit reports this error.
 export const refused = [
-  ['return Date.now();', /use ctx.clock/],
+  ['return new Date(0).getTime();', /milliseconds of Date.now/],
+  [{ fields: 'x = Date.now();', body: '' }, /only in a handler/],
   ['return Math.random();', /ctx.choose/],
   ['return Math.log(2);', /use integers/],
-  ['return crypto.randomUUID();', /use ctx.uniqueId/],
   ['return performance.now();', /use ctx.clock/],
   ['return process.env.MODE;', /ctx.parameters/],
   ['return typeof new AbortController();', /option timeout/],
   ['return Buffer.from("a").length;', /use strings/],
-  ['await new Promise((resolve) => setTimeout(resolve, 1));', /ctx.sleep/],
   ['setInterval(() => {}, 1).unref();', /ctx.every/],
   ['return new WeakMap().has({});', /use a Map/],
   ['return String(10n);', /without the n/],

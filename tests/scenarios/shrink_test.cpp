@@ -191,7 +191,9 @@ TEST_CASE("shrink: says when there is nothing to shrink, and when it gave up") {
         "a safety, liveness or budget property");
 
   const Setup long_one = padded(find_scenario("lock-gc-pause")->setup);
-  const auto stopped = check::shrink(long_one, "no_stale_write", make_session, {10});
+  check::ShrinkPlan brief = check::plan_for_scenario();
+  brief.runs_max = 10;
+  const auto stopped = check::shrink(long_one, "no_stale_write", make_session, brief);
   REQUIRE(stopped.ok());
   CHECK(!stopped.value().finished);
   CHECK(stopped.value().runs == 10);

@@ -9,12 +9,16 @@
 #include <string>
 #include <vector>
 
+#include "core/activity/activity.h"
 #include "core/check/fault_bounds.h"
 #include "core/check/run_check.h"
+#include "core/faults/fault_entries.h"
+#include "core/fuzz/single_faults.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario.h"
 #include "core/script/engine/script_protocols.h"
 #include "tests/script/generated_design.h"
+#include "tests/script/reduction_witnesses.h"
 
 namespace netsplit::test::design_reductions_test {
 namespace {
@@ -165,66 +169,53 @@ void compare_endless(const SmallDesign& design, std::uint64_t seed, Tally& tally
   }
 }
 
-struct Witness {
-  std::uint32_t forced;
-  SmallDesign design;
-};
+// The data that random runs of the simulator show the property, with at most one fault.
+Data simulated_data(const SmallDesign& design, std::uint64_t seed) {
+  const Scenario scenario = parse_scenario(design.source(), "design.js").value();
+  const check::CheckedProtocol& protocol = *protocol_of(scenario.setup).value().checked;
+  const check::Content params = protocol.params(scenario.setup);
+  const check::FaultRules rules(*scenario.fault_model, scenario.setup);
+  const std::unique_ptr<Session> run = make_session(scenario.setup).value();
+  std::vector<fuzz::SingleFault> faults =
+      fuzz::list_single_faults(*run, rules, check::measure_activity(*run, [] { return false; }), {})
+          .faults;
+  std::erase_if(faults,
+                [](const auto& one) { return one.outage != fuzz::SingleFault::Outage::none; });
+  Data seen;
+  for (std::size_t i = 0; i < faults.size() + 4; ++i) {
+    Setup setup = scenario.setup;
+    if (i >= faults.size()) {
+      setup.seed = seed + i;
+    } else {
+      for (Input& entry : fuzz::entries_of(faults[i], setup, rules))
+        check::insert_by_time(setup.script, std::move(entry));
+    }
+    run->restart(std::make_shared<const Setup>(std::move(setup)));
+    while (run->step_unrecorded()) {
+      const WorldBase& world = run->current_world();
+      Moment moment;
+      moment.topology = &world.topology();
+      moment.params = params.get();
+      for (NodeId node{0}; node.value < run->node_count(); ++node.value) {
+        moment.nodes.push_back(world.state(node));
+        moment.node_hashes.push_back(hash_of(*world.types().node.schema, world.state(node)));
+        moment.conditions.push_back(run->node_condition(node));
+      }
+      seen.insert(protocol.judge(0, moment).why);
+    }
+  }
+  return seen;
+}
 
-std::vector<Witness> witnesses() {
-  const std::string write = "await db.update('t', 1, { v: x });";
-  return {
-      {time_shifts,
-       {"while (ctx.clock() < 3e6) await ctx.sleep('100ms');" + write, "db.rows('t')",
-        "start(ctx) { this.Order(ctx, null, { n: 1 }); }", "Shop", "client({ calls: 0 })", "", "",
-        "faultModel: {}"}},
-      {renamed_calls,
-       {.handler = "ctx.call(ctx.self, 'Note', {}, { timeout: '1s', onTimeout: 'late' });",
-        .data = "shop.number",
-        .members = "number = 0; late() {} Note(ctx, from, { call }) { this.number = call; }"}},
-      {renamed_transactions, {"x = await db.transaction((tx) => tx.tx === 1 ? 5 : 6);" + write}},
-      {renamed_calls | late_responses, {"", "[user.unknown, w.messages('Reply').length]"}},
-      {needless_timeouts,
-       {.handler = "await cache.get('k').catch(() => x = 5);" + write,
-        .settings = "faultModel: {}",
-        .schedule = "{ at: '220ms', cut: ['shop', 'cache'] }"}},
-      {abandoned_reads,
-       {.handler = "for (const k of [1, 2]) await ctx.parts.log.get(k).catch(() => {});",
-        .data = "w.parts.log.keys",
-        .classes =
-            "class Log extends Part { keys = []; Get(ctx, from, { k }) { this.keys.push(k); }"
-            " static connect(link) { return { get: (k) => requester(link)('Get', { k }) }; } }",
-        .nodes = "log: Log"}},
-      {unread_history, {write, "w.history.map((one) => one.outcome)"}},
-      {finished_clients,
-       {.handler = "return ctx.choose(2);", .data = "user.results", .settings = "faultModel: {}"}},
-      {separate_tasks,
-       {.handler = "this.left = n; await db.get('t', 1); x = 10 * n + this.left;" + write,
-        .members = "left = 0;",
-        .clients = "[client({}), 2]",
-        .settings = "faultModel: {}"}},
-      {separate_tasks,
-       {.handler = "const { until: wait } = ctx; if (n === 1) await wait(() => this.open);"
-                   "else { this.open = true; await wait(() => true); this.open = false; }" +
-                   write,
-        .members = "open = false;",
-        .clients = "client({ calls: 2 })",
-        .settings = "faultModel: {}"}},
-      {symmetry,
-       {.handler = "await db.get('t', 1); x = ctx.self.name;" + write, .shop = "[Shop, 2]"}},
-      {ordered_ties,
-       {.handler = "await Promise.all([db.update('t', 1, { v: x }), cache.set('k', x)]);",
-        .data = "[db.rows('t'), cache.value('k')]",
-        .settings = "faultModel: {}"}},
-      {postponed_crashes, {"await cache.set('k', x);" + write, "[db.rows('t'), cache.value('k')]"}},
-      {atomic_calls,
-       {.handler = write, .data = "[db.rows('t'), user.confirmed]", .settings = "faultModel: {}"}},
-  };
+std::uint64_t design_count(std::uint64_t usual) {
+  const char* wanted = std::getenv("NETSPLIT_DESIGNS");
+  return wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : usual;
 }
 
 }  // namespace
 
 TEST_CASE("design reductions: each one changes the reachable data if it ignores its precondition") {
-  for (const auto& [forced, design] : witnesses()) {
+  for (const auto& [forced, design] : reduction_witnesses()) {
     const std::string source = design.source();
     INFO(source);
     const Observed plain = observe(source, {{0}});
@@ -300,8 +291,7 @@ TEST_CASE("design reductions: a poller's loop is final only once nothing else is
 }
 
 TEST_CASE("design reductions: generated designs reach the same data with and without each one") {
-  const char* wanted = std::getenv("NETSPLIT_DESIGNS");
-  const std::uint64_t designs = wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : 24;
+  const std::uint64_t designs = design_count(24);
   Tally tally;
   for (std::uint64_t seed = 1; seed <= designs; ++seed) {
     const SmallDesign design = DesignGenerator(seed).generate();
@@ -315,6 +305,32 @@ TEST_CASE("design reductions: generated designs reach the same data with and wit
   CHECK(std::min({tally.plain, tally.endless, tally.without_time}) >= designs / 2);
   CHECK(tally.two_faults >= designs / 6);
   CHECK(tally.effective == (all_kinds & ~zone_inclusion));
+}
+
+TEST_CASE(
+    "design reductions: three calls reach the same data in the checker and in the simulator") {
+  const std::uint64_t designs = design_count(12);
+  std::uint64_t compared = 0;
+  std::uint64_t replayed = 0;
+  for (std::uint64_t seed = 1; seed <= designs; ++seed) {
+    const SmallDesign design = DesignGenerator(seed).generate_contended();
+    INFO("seed " << seed << ":" << design.source());
+    const Observed checked = observe(design.source(), {});
+    REQUIRE_FALSE(checked.report.properties.back().way.has_value());
+    if (!checked.is_complete()) continue;
+    ++compared;
+    const Data simulated = simulated_data(design, seed);
+    CHECK(missing(simulated, checked.seen) == "");
+    // The simulator must also be able to replay the data that its random runs have not reached.
+    for (const std::string& data : checked.seen) {
+      if (simulated.contains(data)) continue;
+      check_verdict(design, {}, {data}, seed);
+      ++replayed;
+    }
+  }
+  MESSAGE("Compared " << compared << " designs, and replayed " << replayed << " runs.");
+  CHECK(compared >= designs * 3 / 4);
+  CHECK(replayed > 0);
 }
 
 }  // namespace netsplit::test::design_reductions_test

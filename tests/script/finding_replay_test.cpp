@@ -119,12 +119,12 @@ const std::string keyed_charge =
 std::string needed_in(const Scenario& design, const fuzz::Finding& finding) {
   REQUIRE(fuzz::is_confirmed(finding, make_session));
   const check::FaultRules rules(*design.fault_model, design.setup);
-  const NeededFaults needed = with_needed_faults(design.setup, &rules, finding, {});
-  CHECK(needed.is_minimal);
-  CHECK(needed.run.network == design.setup.network);
-  CHECK(fuzz::is_confirmed({finding.property, finding.kind, needed.run}, make_session));
+  const check::Shrunk needed = shrink_counterexample(design.setup, &rules, finding, {});
+  CHECK(needed.finished);
+  CHECK(needed.setup.network == design.setup.network);
+  CHECK(fuzz::is_confirmed({finding.property, finding.kind, needed.setup}, make_session));
   std::string actions;
-  for (const Input& entry : needed.run.script)
+  for (const Input& entry : needed.setup.script)
     actions += (actions.empty() ? "" : " ") + std::string(enumerator_name_of(entry.action));
   return actions;
 }
@@ -202,6 +202,21 @@ TEST_CASE("finding replay: in the corpus, a comment still fails and the fix pass
     CHECK(outcome_of(found, "// A comment.\n" + code) == "fails " + found.property);
     CHECK(outcome_of(found, corpus_file(pair.second)) == "passes");
   }
+}
+
+TEST_CASE("finding replay: it waits as long for a slow fix as the search does") {
+  const std::string endless = R"(
+const ticks = 1e9;
+export class Worker {
+  count = 0;
+  start(ctx) { ctx.after("100ms", "tick"); }
+  tick(ctx) { if (++this.count < ticks) ctx.after("100ms", "tick"); }
+}
+export const eventually = { done: (w) => w.first(Worker).count < ticks && "Not done." };
+export const scenario = { nodes: { worker: Worker }, until: "2s", faultModel: {} };)";
+  const Found& found = finding_in(endless);
+  CHECK(outcome_of(found, replaced(endless, "1e9", "5000")) == "passes");
+  CHECK(outcome_of(found, replaced(endless, "1e9", "1e8")) == "fails done");
 }
 
 TEST_CASE("finding replay: a fault follows its call") {

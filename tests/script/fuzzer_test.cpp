@@ -89,7 +89,7 @@ TEST_CASE("fuzzer: a pause breaks the lease lock only if the fault model allows 
   const fuzz::Report report = fuzz::search(bug.setup, options, make_session).value();
   REQUIRE(report.finding);
   const Setup shrunk =
-      fuzz::shrink_finding(bug.setup, nullptr, *report.finding, make_session).value().setup;
+      fuzz::shrink_finding(bug.setup, nullptr, *report.finding, make_session).setup;
   CHECK(violates(shrunk, report.finding->property));
   CHECK(shrunk.parameters == bug.setup.parameters);
   for (const Setup* setup : {&report.finding->setup, &shrunk}) {

@@ -24,7 +24,7 @@ struct SmallDesign {
   // If `forbidden` is not empty, the safety property is violated by that data alone.
   std::string source(const std::string& forbidden = {}) const {
     return R"(
-import { Cache, Client, Database, Part, design, requester } from "netsplit/parts";
+import { Cache, Client, Database, Part, Queue, design, requester } from "netsplit/parts";
 export class Shop {
   )" + members +
            R"(
@@ -56,6 +56,12 @@ export const always = { seen: )" +
            R"( };
 export const eventually = { last: data };
 )";
+  }
+
+  // Both properties read the same data, and no run violates them.
+  std::string passing_source() const {
+    const std::string text = source("impossible");
+    return text.substr(0, text.rfind("data };")) + "(w) => data(w) === '' && 'Empty.' };\n";
   }
 
   // Destructuring would read every part.
@@ -92,7 +98,44 @@ class DesignGenerator {
     return design;
   }
 
+  // Three overlapping calls, which wait for each other's locks and share a cache and a queue.
+  SmallDesign generate_contended() {
+    SmallDesign design;
+    design.handler = "await db.transaction(async (tx) => {";
+    for (const std::string call : {"1", "2", "3"}) {
+      design.handler += "\n      if (n === " + call + ") { " + locking_statement() +
+                        one_of({"", "", "await ctx.sleep('500ms');"}) + " }";
+    }
+    design.handler +=
+        " });\n    " + one_of({"", "await cache.set('k', x);", "await cache.delete('k');",
+                               "await cache.set('k', x, { ifAbsent: true });"});
+    design.clients =
+        one_of({"client({ calls: 3, every: '200ms' })", "client({ calls: 3, every: '30ms' })"});
+    design.data = one_of(
+        {"db.rows('t')", "[db.rows('t'), cache.value('k')]", "[db.rows('t'), user.refused]"});
+    design.settings = one_of({"faultModel: { loss: true }", "faultModel: { loss: true }",
+                              "faultModel: { crash: { nodes: ['shop'], maxDuration: '1s' } }"});
+    if (rng_.below(3) != 0) return design;
+    design.handler += "if (n > 1) await ctx.parts.jobs.send('Job', { x });";
+    design.classes =
+        "export class Worker { async Job(ctx, from, { body, receipt }) { "
+        "await ctx.parts.db.update('t', 2, { v: body.x }); await ctx.parts.jobs.delete(receipt); } "
+        "}";
+    design.nodes = "jobs: Queue, worker: Worker";
+    return design;
+  }
+
  private:
+  std::string locking_statement() {
+    return one_of({
+        "await tx.update('t', 1, { v: n });",
+        "await tx.update('t', 1, { v: { add: n } });",
+        "x += (await tx.get('t', 1, { forUpdate: true })).v; await tx.update('t', 2, { v: x });",
+        "await tx.update('t', 2, { v: n }); await tx.update('t', 1, { v: n });",
+        "await tx.update('t', 1, { v: n + (await cache.get('k') ?? 0) });",
+    });
+  }
+
   std::string one_of(std::initializer_list<const char*> texts) {
     return texts.begin()[rng_.below(static_cast<std::uint32_t>(texts.size()))];
   }

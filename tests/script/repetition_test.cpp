@@ -120,7 +120,7 @@ TEST_CASE("repetition: shrinking shortens a long run that is stuck") {
   fuzz::Finding finding{"done", PropertyKind::finally, own};
   finding.setup.script = {on_message(Action::drop, milliseconds(50), 2)};
   finding.setup.until_us = hours(2);
-  const Setup shrunk = fuzz::shrink_finding(own, nullptr, finding, make_session).value().setup;
+  const Setup shrunk = fuzz::shrink_finding(own, nullptr, finding, make_session).setup;
   CHECK(shrunk.script.size() == 1);
   CHECK(shrunk.until_us < seconds(300));
 }

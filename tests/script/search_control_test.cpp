@@ -74,9 +74,8 @@ TEST_CASE("search control: a finding survives when shrinking is stopped") {
   const fuzz::Finding finding{property, PropertyKind::always, setup};
   CHECK(!fuzz::is_confirmed(finding, make_session, with_fake_deadline(1)));
   for (const std::int64_t deadline_ms : {1, 100}) {
-    const check::Shrunk shrunk =
-        fuzz::shrink_finding(setup, nullptr, finding, make_session, with_fake_deadline(deadline_ms))
-            .value();
+    const check::Shrunk shrunk = fuzz::shrink_finding(setup, nullptr, finding, make_session,
+                                                      with_fake_deadline(deadline_ms));
     CHECK(!shrunk.finished);
     CHECK(fuzz::is_confirmed({property, finding.kind, shrunk.setup}, make_session));
   }

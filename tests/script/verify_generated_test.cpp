@@ -133,7 +133,7 @@ Scenario scenario_from(const std::string& source) {
 // Also tests that each counterexample replays inside the fault model.
 Names violated_in_verify(const Scenario& scenario) {
   const VerifyReport report = verify_scenario(scenario, {{}, 1, 1'000}, {}).value();
-  CHECK_FALSE(report.has_refuted_proof);
+  CHECK(report.withdrawals.empty());
   Names violated;
   for (const VerifiedProperty& property : report.properties) {
     CAPTURE(property.name);
@@ -244,7 +244,7 @@ TEST_CASE("verify: a violation inside a proof's bounds withdraws every proof") {
     });
     export const always = { once: atMostOnce(({ payments }) => payments.charged) };)");
   VerifyReport report = verify_scenario(scenario, {{}, 1, 100}, {}).value();
-  CHECK_FALSE(report.has_refuted_proof);
+  CHECK(report.withdrawals.empty());
   VerifyFindings findings(scenario, report, {}, {});
   VerifiedProperty& once = *findings.find("once");
   VerifiedProperty& other = *findings.find("no_fault");
@@ -259,8 +259,11 @@ TEST_CASE("verify: a violation inside a proof's bounds withdraws every proof") {
   SUBCASE("later") { proof.until_us = milliseconds(200); }
   once.proof = other.proof = proof;
   REQUIRE(findings.offer(once, found.found.scenario.setup, Counterexample::Source::random_run));
+  CHECK(report.withdrawals.size() == (is_refuted ? 1 : 0));
+  CHECK(other.proof.has_value() == !is_refuted);
+  // A check without reductions may prove it again, unless such a check has failed too.
+  findings.withdraw_proofs(phrase("the script"));
   findings.offer(other, proof);
-  CHECK(report.has_refuted_proof == is_refuted);
   CHECK(other.proof.has_value() == !is_refuted);
 }
 

@@ -36,8 +36,7 @@ std::optional<ConfirmedRun> confirmed_run(const TimedModel& model, const Setup& 
   Session& run = *session.value();
   while (run.step(nullptr)) {
   }
-  std::size_t index = 0;
-  while (run.properties()[index].name != property.name) ++index;
+  const std::size_t index = place_of_property(run, property.name);
   if (run.properties()[index].standing != property.standing) return std::nullopt;
   ConfirmedRun confirmed{std::move(*steered), run.properties()[index].witness,
                          property.kind == PropertyKind::finally && run.ending() != Ending::quiet};
@@ -45,7 +44,7 @@ std::optional<ConfirmedRun> confirmed_run(const TimedModel& model, const Setup& 
   const std::uint64_t last_step = run.steps() + livelock_steps;
   const auto has_lasted = [&] { return run.steps() >= last_step; };
   if (confirmed.is_livelock &&
-      await_recovery(run, index, Patience::shrinking, has_lasted) == Recovery::recovered)
+      judge_run(run, index, has_lasted, Patience::shrinking) == RunOutcome::satisfied)
     return std::nullopt;
   return confirmed;
 }

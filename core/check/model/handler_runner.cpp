@@ -4,6 +4,7 @@
 
 #include "core/base/inspect.h"
 #include "core/check/check.h"
+#include "core/check/reached_data.h"
 #include "core/sim/payload.h"
 
 namespace netsplit::check {
@@ -43,6 +44,7 @@ void Judge::look_at(std::span<const HashedNodeState* const> nodes,
 Verdict Judge::judge(std::size_t property, Asked& asked) {
   moment_.asked_for_more = moment_.asked_for_messages = false;
   Verdict verdict = protocol_.judge(property, moment_);
+  if (protocol_.reached != nullptr) protocol_.reached->add(property, moment_);
   asked = {moment_.asked_for_more, moment_.asked_for_messages};
   return verdict;
 }

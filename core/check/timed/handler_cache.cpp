@@ -80,7 +80,10 @@ bool LocalNames::extend(std::size_t count, const TimedState& state) {
 
 NamedValue LocalNames::global(const NamedValue& local) const {
   NamedValue value{local.key};
-  local.names.for_each([&](Name name) { value.names.push_back(names_[name - 1U]); });
+  local.names.for_each([&](Name name) {
+    NETSPLIT_ASSERT(name <= size_);
+    value.names.push_back(names_[name - 1U]);
+  });
   return value;
 }
 
@@ -110,7 +113,7 @@ NamedValue HandlerCache::initial_state(NodeId node, Tables& own) const {
   hold_alternative(*type.schema, state.get(), static_cast<std::uint64_t>(topology_.role(node)));
   Numbering numbering(0);
   const NamedValue named = store(type, state, node, numbering, own);
-  if (value(named, own).has_objects) own.nodes.stateful |= bit_of(node);
+  if (value(named, own).has_objects) note_stateful(node, own);
   return named;
 }
 
@@ -203,6 +206,7 @@ HandlerResult HandlerCache::compute(const HandlerCall& call, const TimedNode& no
   const void* content = event != nullptr ? event.get() : call.request;
   Hasher hash;
   Hasher shape;
+  const PreconditionWatch watch(plan_, own);
   const auto run = [&](Choices& choices) {
     const auto state = copy_value(types.node, before.get());
     std::uint32_t operations = node.operations;
@@ -228,9 +232,16 @@ HandlerResult HandlerCache::compute(const HandlerCall& call, const TimedNode& no
   return result;
 }
 
+void HandlerCache::note_stateful(NodeId node, Tables& own) const {
+  own.nodes.stateful |= bit_of(node);
+  if (plan_.parts == 0 || !has_bit(plan_.stateless, node)) return;
+  const auto role = static_cast<std::size_t>(topology_.role(node));
+  own.failed.insert({Precondition::stateless_service, node, protocol_.info->design->classes[role]});
+}
+
 void HandlerCache::check_preconditions(const HandlerResult& result, const TimedNode& node,
                                        Tables& own) const {
-  if (result.reads_clock) own.refuted |= Reduction::time_shifts | Reduction::atomic_calls;
+  if (result.reads_clock) own.refuted |= refuted_by_clock;
   const auto is_shared = [&](const HandlerOutcome::TimerChange& timer) {
     return !value(timer.content, own).ends_wait;
   };
@@ -239,7 +250,7 @@ void HandlerCache::check_preconditions(const HandlerResult& result, const TimedN
     if (state.fields_hash != value(node.state, own).fields_hash || outcome.work_us > 0 ||
         outcome.operations != node.operations ||
         std::any_of(outcome.timers.begin(), outcome.timers.end(), is_shared))
-      own.nodes.stateful |= bit_of(result.node);
+      note_stateful(result.node, own);
     if (outcome.work_us > 0) own.refuted |= Reduction::needless_timeouts;
     if (state.fields_name_instance && has_bit(plan_.reductions.nodes.read, result.node))
       own.refuted |= Reduction::symmetry;
@@ -247,6 +258,11 @@ void HandlerCache::check_preconditions(const HandlerResult& result, const TimedN
       // A message to the sender's own instance takes no time.
       if (send.to == result.node && has_bit(plan_.instances, send.to))
         own.refuted |= Reduction::symmetry;
+      // A part may compare the instance that a message names with another one.
+      if (value(send.content, own).fields_name_instance) {
+        own.refuted |= Reduction::symmetry;
+        own.failed.insert({Precondition::no_node_identified, result.node});
+      }
       if (value(send.content, own).role != CallRole::response)
         own.nodes.addressed |= bit_of(send.to);
     }
@@ -317,6 +333,7 @@ void HandlerCache::absorb(Tables& own) {
   shared_.crashed.absorb(own.crashed);
   shared_.nodes.add(own.nodes);
   shared_.refuted |= own.refuted;
+  shared_.failed.merge(own.failed);
   own.results.for_each([&](std::uint64_t, const HandlerResult& result) {
     has_read_clock_ = has_read_clock_ || result.reads_clock;
   });

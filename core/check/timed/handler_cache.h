@@ -91,15 +91,13 @@ class LocalNames {
 // Threads read the shared tables and add to their own, which absorb() merges later.
 class HandlerCache {
  public:
-  struct Tables {
+  struct Tables : Refutations {
     InternTable<StoredValue> values;
     InternTable<HandlerResult> results;
     InternTable<ClientHistory> histories;
     InternTable<std::uint64_t> histories_after;
     InternTable<NamedValue> crashed;         // the states after a crash, with local names
     const SearchControl* control = nullptr;  // may cut a handler's outcomes short
-    std::uint32_t refuted = 0;  // the reductions whose preconditions some value or result fails
-    TimedReductions::Nodes nodes;
   };
 
   // The protocol, the topology and the plan must outlive the cache.
@@ -142,6 +140,7 @@ class HandlerCache {
   HandlerResult compute(const HandlerCall& call, const TimedNode& node, bool reverses_numbers,
                         Time monotonic_us, Time wall_us, Tables& own) const;
   const HandlerResult* copy_result(std::uint64_t key, const Tables& from, Tables& to) const;
+  void note_stateful(NodeId node, Tables& own) const;
   void check_preconditions(const HandlerResult& result, const TimedNode& node, Tables& own) const;
 
   const CheckedProtocol& protocol_;

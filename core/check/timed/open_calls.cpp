@@ -72,8 +72,7 @@ void drop_needless_events(const TimedSystem& system, TimedTransition& branch,
     for (PendingEvent& event : *events) {
       if (event.kind != PendingEvent::Kind::message || event.send_order != 0) continue;
       const StoredValue& message = system.handlers.value(event.content, tables);
-      if (message.is_read && system.plan.has(Reduction::abandoned_reads) &&
-          has_bit(system.plan.parts, event.node) &&
+      if (has_bit(message.is_read_at, event.node) && system.plan.has(Reduction::abandoned_reads) &&
           find_waiter(system, state, event.from, event.content.names[0], tables).state == nullptr)
         discard(event);
       if (message.role != CallRole::response || system.keeps_order(state, event)) continue;

@@ -2,15 +2,16 @@
 
 #include <algorithm>
 #include <array>
-#include <string_view>
 #include <utility>
 
 #include "core/faults/fault_entries.h"
-#include "core/run/design_info.h"
-#include "core/run/script_tokens.h"
 
 namespace netsplit::check {
 namespace {
+
+constexpr std::uint32_t refuted_by_other_reads = Reduction::ordered_ties |
+                                                 Reduction::postponed_crashes |
+                                                 Reduction::symmetry | Reduction::atomic_calls;
 
 // Whether no message can arrive at the instant at which it is sent, or wait for another message.
 bool has_independent_ties(const Setup& setup) {
@@ -29,126 +30,25 @@ bool limits_overlaps(const CheckOptions& options) {
   return options.down_at_once < faults_max || options.timed->paused_at_once < faults_max;
 }
 
-bool mentions(const SourceTokens& tokens, SourceTokens::Texts names) {
-  return std::any_of(names.begin(), names.end(),
-                     [&](std::string_view name) { return tokens.find(name) != nullptr; });
-}
-
-// The id is the member `tx` of a transaction, of its statements and of its timer. A parameter or a
-// variable of that name is the transaction itself.
-bool may_read_transaction_id(const SourceTokens& tokens) {
-  for (TokenIndex i = 0; i < tokens.size(); ++i) {
-    if (tokens[i].text != "tx") continue;
-    const bool is_field = tokens.is(tokens.parent(i), {"{"}) && tokens.is(i - 1, {"{", ","}) &&
-                          !tokens.is(i + 1, {"."});
-    if (is_field || tokens.is_text(i) || tokens.is(i - 1, {"."})) return true;
-  }
-  return mentions(tokens, {"Begin", "_transactions", "_open"});
-}
-
-// Whether the token opens the parameters of a method whose name is that of a message.
-bool opens_message_handler(const SourceTokens& tokens, TokenIndex i) {
-  const bool is_helper = tokens.is_word(i - 1) && tokens[i - 1].text.front() >= 'a';
-  return tokens.is(i, {"("}) && tokens.is(tokens.partner(i) + 1, {"{"}) && !is_helper;
-}
-
-// Whether the function mentions this parameter again.
-bool is_used(const SourceTokens& tokens, TokenIndex parameter) {
-  const TokenIndex body = tokens.partner(tokens.parent(parameter)) + 1;
-  for (TokenIndex use = parameter + 1; use < tokens.partner(body); ++use) {
-    if (tokens.is(use, {tokens[parameter].text})) return true;
-  }
-  return false;
-}
-
-// Whether the handler can see more of its message than the fields that its parameters name.
-bool takes_whole_message(const SourceTokens& tokens, TokenIndex open) {
-  int commas = 0;
-  for (TokenIndex i = open + 1; i < tokens.partner(open); ++i) {
-    if (tokens.is(i, {"."}) && tokens.is(i + 1, {"."})) return true;
-    if (tokens.parent(i) != open || !tokens.is(i, {","}) || ++commas != 2) continue;
-    if (tokens.is_word(i + 1) && is_used(tokens, i + 1)) return true;
-  }
-  return false;
-}
-
-// The messages of a call with callbacks have its number in the field `call`.
-bool may_read_call_number(const SourceTokens& tokens) {
-  if (!mentions(tokens, {"onTimeout"})) return false;
-  for (TokenIndex i = 0; i < tokens.size(); ++i) {
-    if (tokens[i].text == "call" && !tokens.is(i + 1, {"("})) return true;
-    if (opens_message_handler(tokens, i) && takes_whole_message(tokens, i)) return true;
-  }
-  return mentions(tokens, {"arguments", "prototype"});
-}
-
-// The scenario has a key of the same name, which is told apart by its literal value.
-bool may_wait_for_condition(const SourceTokens& tokens) {
-  for (TokenIndex i = 0; i < tokens.size(); ++i) {
-    if (tokens[i].text == "until" && !(tokens.is(i + 1, {":"}) && tokens.is_text(i + 2)))
-      return true;
-  }
-  return false;
-}
-
-// Whether the token is the second parameter of a method whose name is that of a message.
-bool is_sender_parameter(const SourceTokens& tokens, TokenIndex i) {
-  const TokenIndex open = tokens.parent(i);
-  return open == i - 3 && tokens.is(open, {"("}) && tokens.is(i - 1, {","}) &&
-         tokens.is(tokens.partner(open) + 1, {"{"});
-}
-
-// Whether the script can get hold of a node. Otherwise only the built-in parts do, and all but
-// Topic treat the instances of a service alike.
-bool may_tell_nodes_apart(const SourceTokens& tokens) {
-  for (TokenIndex i = 0; i < tokens.size(); ++i) {
-    if (tokens[i].text == "all" && !tokens.is(i - 2, {"Promise"})) return true;
-    if (!opens_message_handler(tokens, i) || tokens.partner(i) <= i + 2) continue;
-    if (!tokens.is_word(i + 1) || !tokens.is_word(i + 3) || !is_sender_parameter(tokens, i + 3) ||
-        is_used(tokens, i + 3))
-      return true;
-  }
-  return mentions(tokens, {"self", "first", "others", "node", "handlersOf", "uniqueId", "holder",
-                           "arguments", "onTimeout", "Topic"});
-}
-
-// Whether the script may write a part of its own, or change a built-in one.
-bool may_define_parts(const SourceTokens& tokens) {
-  for (TokenIndex i = 0; i < tokens.size(); ++i) {
-    if (tokens.is_keyword(i, "extends") && !tokens.is(i + 1, {"Failure", "Error"})) return true;
-  }
-  return mentions(tokens,
-                  {"connect", "prototype", "getPrototypeOf", "setPrototypeOf", "__proto__"});
-}
-
-std::uint32_t refuted_by_source(const Setup& setup) {
-  // Nothing is known about what compiled properties read, and compiled protocols make no calls.
-  if (setup.code.text == nullptr) return ~(Reduction::zone_inclusion | Reduction::time_shifts);
-  const SourceTokens tokens(*setup.code.text);
-  std::uint32_t refuted = 0;
-  if (tokens.may_read_hidden_fields() || may_read_call_number(tokens))
-    refuted |= Reduction::renamed_calls;
-  if (may_read_transaction_id(tokens)) refuted |= Reduction::renamed_transactions;
-  if (may_tell_nodes_apart(tokens)) refuted |= Reduction::symmetry;
-  if (may_define_parts(tokens))
-    refuted |= Reduction::renamed_transactions | Reduction::abandoned_reads | Reduction::symmetry;
-  // A condition can see a field that another handler changes and restores within one step.
-  if (may_wait_for_condition(tokens)) refuted |= Reduction::separate_tasks;
-  return refuted;
+bool has_plain_schedule(const Setup& setup) {
+  const auto is_request = [](const Input& input) { return input.action == Action::request; };
+  return !has_fifo_links(setup) &&
+         std::all_of(setup.script.begin(), setup.script.end(), is_request);
 }
 
 std::uint32_t refuted_by_scenario(const CheckedProtocol& protocol, const Setup& setup,
                                   const Timetable& timetable, const CheckOptions& options) {
   const TimedBounds& bounds = *options.timed;
   std::uint32_t refuted = 0;
+  // Nothing is known about what compiled properties read, and compiled protocols make no calls.
+  if (setup.code.text == nullptr) refuted = ~(Reduction::zone_inclusion | Reduction::time_shifts);
   // Merging closes the loops of a busy run, so no such run would be followed to its end.
   const bool judges_ends =
       !bounds.is_endless && bounds.proves_liveness && has_liveness(protocol, options);
   if (judges_ends || timetable.has_clock_entries()) refuted |= Reduction::time_shifts;
   if (!has_independent_ties(setup) || limits_overlaps(options) || bounds.ignores_time)
     refuted |= Reduction::ordered_ties | Reduction::postponed_crashes;
-  const auto is_request = [](const Input& input) { return input.action == Action::request; };
-  if (has_fifo_links(setup) || !std::all_of(setup.script.begin(), setup.script.end(), is_request))
+  if (!has_plain_schedule(setup))
     refuted |= Reduction::needless_timeouts | Reduction::abandoned_reads | Reduction::symmetry;
   if (!setup.links.empty() || bounds.drift_ppm != 0 || bounds.clock_steps != 0)
     refuted |= Reduction::symmetry;
@@ -161,7 +61,13 @@ void add_parts(ReductionPlan& plan, const DesignInfo& design, const Topology& to
     for (NodeId id{0}; id.value < topology.node_count(); ++id.value) {
       if (topology.role(id) != part.role) continue;
       plan.parts |= bit_of(id);
+      plan.declarations[static_cast<std::size_t>(id.value)] = &part;
       if (!part.is_client) plan.reductions.nodes.addressed |= bit_of(id);
+      if (part.assigns_instances) plan.reductions = without(plan.reductions, Reduction::symmetry);
+      if (!part.is_built_in && !part.is_client) {
+        plan.failed.insert(
+            {Precondition::built_in_part, id, design.classes[static_cast<std::size_t>(part.role)]});
+      }
     }
   }
 }
@@ -227,10 +133,30 @@ std::uint32_t refuted_by_reads(const Moment& moment) {
   std::uint32_t refuted = 0;
   if (moment.asked_for_messages) refuted |= Reduction::renamed_calls;
   if (moment.reads.operations) refuted |= Reduction::unread_history;
-  if (moment.reads.more_than_states)
-    refuted |= Reduction::ordered_ties | Reduction::postponed_crashes | Reduction::symmetry |
-               Reduction::atomic_calls;
+  if (moment.reads.more_than_states) refuted |= refuted_by_other_reads;
   return refuted;
+}
+
+void PreconditionWatch::observe(NodeId node, const Observation& observation) {
+  scope_.forward(node, observation);
+  if (observation.kind != Observation::Kind::precondition_failed) return;
+  const auto precondition = static_cast<Precondition>(observation.number);
+  const NodeId peer = observation.peer;
+  std::uint32_t refuted = 0;
+  if (precondition == Precondition::no_clock_read) refuted = refuted_by_clock;
+  if (precondition == Precondition::no_call_number_read) refuted = Reduction::renamed_calls;
+  if (precondition == Precondition::no_transaction_id_read)
+    refuted = Reduction::renamed_transactions;
+  if (precondition == Precondition::only_states_read) refuted = refuted_by_other_reads;
+  if (precondition == Precondition::no_node_identified && has_bit(plan_.instances, peer))
+    refuted = Reduction::symmetry;
+  // A condition can see a field that another handler changes and restores within one step.
+  const bool shares_fields =
+      precondition == Precondition::no_wait_for_condition && has_bit(plan_.stateless, peer);
+  if (shares_fields) found_.nodes.stateful |= bit_of(peer);
+  found_.refuted |= refuted;
+  if (shares_fields || (refuted & plan_.reductions.kinds) != 0)
+    found_.failed.insert({precondition, peer, observation.value});
 }
 
 bool is_refuted_by(const ReductionPlan& plan, const TimedReductions::Nodes& nodes) {
@@ -246,8 +172,8 @@ bool is_refuted_by(const ReductionPlan& plan, const TimedReductions::Nodes& node
 ReductionPlan plan_reductions(TimedReductions wanted, const CheckedProtocol& protocol,
                               const Setup& setup, const Topology& topology,
                               const Timetable& timetable, const CheckOptions& options) {
-  ReductionPlan plan{without(
-      wanted, refuted_by_source(setup) | refuted_by_scenario(protocol, setup, timetable, options))};
+  ReductionPlan plan{without(wanted, refuted_by_scenario(protocol, setup, timetable, options))};
+  if (!has_plain_schedule(setup)) plan.failed.insert({Precondition::plain_schedule});
   for (NodeId id{0}; id.value < topology.node_count(); ++id.value) {
     if ((options.faults.crashes == 0 || options.never_crash.contains(id)) &&
         (options.timed->pauses == 0 || options.timed->never_pause.contains(id)))

@@ -3,11 +3,14 @@
 // property refutes one. docs/checker-internals.md says why each precondition is needed.
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <set>
 #include <vector>
 
 #include "core/check/check.h"
 #include "core/check/timed/timetable.h"
+#include "core/run/design_info.h"
 
 namespace netsplit::check {
 
@@ -26,10 +29,12 @@ struct ReductionPlan {
   std::uint64_t unread = 0;     // for postponed_crashes
   std::uint64_t clients = 0;    // for finished_clients
   std::uint64_t callers = 0;    // for atomic_calls: unread nodes that receive only responses
-  std::uint64_t parts = 0;      // for abandoned_reads
+  std::uint64_t parts = 0;      // the nodes that are no services
   std::uint64_t reliable = 0;   // the search neither crashes nor pauses these
   std::uint64_t instances = 0;  // for symmetry
-  std::vector<NodeId> first_instance = {};  // by node
+  std::vector<NodeId> first_instance = {};                    // by node
+  std::array<const DesignInfo::Part*, 64> declarations = {};  // by node; null for a service
+  std::set<FailedPrecondition> failed = {};                   // before the search has begun
 
   bool has(Reduction kind) const { return reductions.has(kind); }
 };
@@ -37,6 +42,28 @@ struct ReductionPlan {
 ReductionPlan plan_reductions(TimedReductions wanted, const CheckedProtocol& protocol,
                               const Setup& setup, const Topology& topology,
                               const Timetable& timetable, const CheckOptions& options);
+
+inline constexpr std::uint32_t refuted_by_clock = Reduction::time_shifts | Reduction::atomic_calls;
+
+// What handlers and properties have shown about the preconditions.
+struct Refutations {
+  std::uint32_t refuted = 0;  // the reductions whose preconditions some value or result fails
+  TimedReductions::Nodes nodes;
+  std::set<FailedPrecondition> failed;
+};
+
+// Collects what the script that runs on this thread reports, until the end of the scope.
+class PreconditionWatch final : public Probe {
+ public:
+  // The arguments must outlive this.
+  PreconditionWatch(const ReductionPlan& plan, Refutations& found) : plan_(plan), found_(found) {}
+  void observe(NodeId node, const Observation& observation) override;
+
+ private:
+  const ReductionPlan& plan_;
+  Refutations& found_;
+  ProbeScope scope_{this};
+};
 
 // Turns off the refuted kinds, and those that build on them.
 TimedReductions without(TimedReductions reductions, std::uint32_t refuted);

@@ -9,6 +9,7 @@
 #include "core/check/fault_bounds.h"
 #include "core/check/handler_coverage.h"
 #include "core/check/model/handler_runner.h"
+#include "core/check/reached_data.h"
 #include "core/explorer/explorer.h"
 
 namespace netsplit::check {
@@ -63,6 +64,7 @@ class TimedCheck final : public ModelCheck {
         model.is_sound() && !model.needs_end())
       add_livelocks(model);
     report_.reductions = model.sound_reductions();
+    report_failures(model.handlers().shared().failed);
     report_.needs_end = model.needs_end();
     if (report_.needs_end) {
       report_.exploration.stop = Stop::cancelled;
@@ -99,7 +101,14 @@ class TimedCheck final : public ModelCheck {
     model_.emplace(
         protocol_, *topology_, timetable_, protocol_.params(setup_), searched_,
         plan_reductions(reductions, protocol_, setup_, *topology_, timetable_, searched_));
+    report_failures(model_->plan().failed);
+    if (protocol_.reached != nullptr) protocol_.reached->clear();
     explorer_.emplace(*model_, options_.limits).stop_within_batches(control_);
+  }
+
+  void report_failures(const std::set<FailedPrecondition>& failed) const {
+    if (options_.on_failed_precondition)
+      std::for_each(failed.begin(), failed.end(), options_.on_failed_precondition);
   }
 
   void add_livelocks(const TimedModel& model) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/base/assert.h"
+#include "core/check/reached_data.h"
 #include "core/check/timed/state_bytes.h"
 
 namespace netsplit::check {
@@ -46,9 +48,26 @@ AbsoluteTimes TimedModel::absolute_bounds(const TimedState& state) const {
   return is_endless() ? AbsoluteTimes::none : AbsoluteTimes::earliest;
 }
 
+void TimedModel::assert_invariants(const TimedTransition& transition) const {
+  const TimedState& state = transition.state;
+  NETSPLIT_ASSERT(state.faults.total() <= system_.options.faults_in_total);
+  for (const PendingEvent& event : state.pending) {
+    if (event.at == no_variable) continue;
+    NETSPLIT_ASSERT(event.at > time_zero && event.at < transition.zone.size());
+    NETSPLIT_ASSERT(transition.zone.earliest(event.at) <= transition.zone.latest(event.at));
+  }
+  // Only a stateless node has separate tasks, and a crash ends them.
+  for (const Task& task : state.tasks) {
+    NETSPLIT_ASSERT(has_bit(plan_.stateless, task.node));
+    NETSPLIT_ASSERT(state.node(task.node).condition == Condition::up ||
+                    state.node(task.node).condition == Condition::paused);
+  }
+}
+
 auto TimedModel::store(TimedTransition& transition, std::vector<Variable>& kept, bool merges,
                        EncodedState origin, Memory& memory) const -> State {
   TimedState& state = transition.state;
+  assert_invariants(transition);
   const auto is_after_end = [&](Variable at) {
     return at != no_variable && transition.zone.earliest(at) > timetable().until_us();
   };
@@ -206,7 +225,9 @@ bool TimedModel::evaluate(std::size_t property, const TimedState& state, Memory&
   const ClientHistory& history = handlers_.history(state.history, memory.tables);
   moment.history = &history.records;
   moment.facts = &history.facts;
+  const PreconditionWatch watch(plan_, memory.tables);
   const Verdict verdict = protocol_.judge(property, moment);
+  if (protocol_.reached != nullptr) protocol_.reached->add(property, moment);
   const std::uint64_t bit = std::uint64_t{1} << property;
   if (!verdict.decided) memory.caveats.undecided |= bit;
   if (!protocol_.properties[property].of_history &&

@@ -120,6 +120,7 @@ class TimedModel {
   bool ignores_time() const { return system_.options.timed->ignores_time; }
   bool is_endless() const { return system_.options.timed->is_endless; }
   AbsoluteTimes absolute_bounds(const TimedState& state) const;
+  void assert_invariants(const TimedTransition& transition) const;
   void note_reads(std::size_t property, const Moment& moment, Memory& memory) const;
   // With `merges`, the result may be a known state that covers the transition's successor.
   State store(TimedTransition& transition, std::vector<Variable>& kept, bool merges,

@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/assert.h"
 #include "core/base/fields.h"
 #include "core/base/ids.h"
 #include "core/check/timed/zone.h"
@@ -38,9 +39,9 @@ struct Names {
   Name operator[](std::size_t i) const {
     return static_cast<Name>((i < 8 ? low : high) >> i % 8 * 8);
   }
-  // Requires: size() < capacity.
   void push_back(Name name) {
     const std::size_t i = size();
+    NETSPLIT_ASSERT(name != 0 && i < capacity);
     (i < 8 ? low : high) |= std::uint64_t{name} << i % 8 * 8;
   }
   template <class Visit>

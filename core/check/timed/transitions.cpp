@@ -163,7 +163,9 @@ class Expansion {
     branch.step.node = event.node;
     branch.zone.constrain(event.at, time_zero, limit_us);
     for (const PendingEvent& other : branch.state.pending) {
-      if (other.at != no_variable) branch.zone.constrain(event.at, other.at, 0);
+      const bool is_possible =
+          other.at == no_variable || branch.zone.constrain(event.at, other.at, 0);
+      NETSPLIT_ASSERT(is_possible);
     }
     if (is_on_fifo_link(branch.state, event) && hold_back(branch, index, event)) return;
     dispatch(branch, event);

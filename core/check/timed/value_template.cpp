@@ -32,7 +32,7 @@ void change_transaction_ids(PackedTree& tree, const Change& change) {
 }
 
 // The runtime keeps a node's other tables only while the node has the table of numbers.
-void reset_counters(PackedTree& state, const ReductionPlan& plan) {
+void reset_call_counters(PackedTree& state) {
   if (PackedTree* numbers = member_of(state, call_fields::numbers)) numbers->parts.clear();
   const PackedTree* pending = member_of(state, call_fields::pending);
   if ((pending == nullptr || pending->parts.empty()) &&
@@ -40,19 +40,17 @@ void reset_counters(PackedTree& state, const ReductionPlan& plan) {
     erase_member(state, call_fields::numbers);
     erase_member(state, call_fields::pending);
   }
-  PackedTree* disk = plan.has(Reduction::renamed_transactions) ? member_of(state, "disk") : nullptr;
-  if (PackedTree* count = disk != nullptr ? member_of(*disk, "_transactions") : nullptr)
-    count->number = first_transaction_id;
 }
 
 // Sorts a Database's open transactions, whose order has no effect, and returns the ids of those
 // that equal their predecessor. A suspended handler refers to objects by their position, and may
 // hold any transaction, such as the one that blocks it. A state with such a handler therefore keeps
 // its order.
-std::vector<std::int64_t> sort_idle_transactions(PackedTree& state) {
-  PackedTree* open = member_of(state, "_open");
+std::vector<std::int64_t> sort_idle_transactions(PackedTree& state, const DesignInfo::Part& part,
+                                                 bool ignores_handlers) {
+  PackedTree* open = member_of(state, part.open_transactions);
   if (open == nullptr || open->parts.size() < 2) return {};
-  if (member_of(state, call_fields::suspended) != nullptr) return {};
+  if (!ignores_handlers && member_of(state, call_fields::suspended) != nullptr) return {};
   std::vector<std::int64_t> mentions;
   change_transaction_ids(state, [&](std::int64_t id) { return mentions.emplace_back(id); });
   std::multimap<std::string, PackedTree> idle;
@@ -75,6 +73,38 @@ std::vector<std::int64_t> sort_idle_transactions(PackedTree& state) {
     open->parts.push_back(std::move(one->second));
   }
   return repeated;
+}
+
+// Returns what sort_idle_transactions() does.
+std::vector<std::int64_t> normalize_transactions(PackedTree& state, NodeId holder,
+                                                 const ReductionPlan& plan) {
+  const DesignInfo::Part* part =
+      holder != nobody ? plan.declarations[static_cast<std::size_t>(holder.value)] : nullptr;
+  PackedTree* disk = member_of(state, "disk");
+  if (part == nullptr || disk == nullptr || !plan.has(Reduction::renamed_transactions)) return {};
+  PackedTree* counter = member_of(*disk, part->transaction_counter);
+  if (part->transaction_counter.empty() || counter == nullptr) return {};
+  counter->number = first_transaction_id;
+  return sort_idle_transactions(state, *part,
+                                (plan.reductions.forced & Reduction::renamed_transactions) != 0);
+}
+
+std::uint64_t parts_that_only_read(std::string_view name, PackedTree& request,
+                                   const ReductionPlan& plan) {
+  const auto is_given = [&](const std::string& field) {
+    return member_of(request, field) != nullptr;
+  };
+  std::uint64_t nodes = 0;
+  for (NodeId id{0}; id.value < std::ssize(plan.declarations); ++id.value) {
+    const DesignInfo::Part* part = plan.declarations[static_cast<std::size_t>(id.value)];
+    if (part == nullptr) continue;
+    const bool is_forced = (plan.reductions.forced & Reduction::abandoned_reads) != 0;
+    if (is_forced ||
+        (std::count(part->reads.begin(), part->reads.end(), name) != 0 &&
+         std::none_of(part->locking_fields.begin(), part->locking_fields.end(), is_given)))
+      nodes |= bit_of(id);
+  }
+  return nodes;
 }
 
 // Returns whether the value mentions an instance.
@@ -128,7 +158,7 @@ TemplateMaker::TemplateMaker(const ValueType& type, Content content, NodeId hold
   std::optional<PackedTree> tree;
   if (plan.has(Reduction::renamed_calls)) tree = unpacked(type, content);
   if (tree) {
-    reset_counters(*tree, plan);
+    reset_call_counters(*tree);
     const Numbering own(Names::capacity);
     const auto rename = [&](const CallReference& call, std::int64_t& number) {
       Hasher counter;
@@ -140,7 +170,7 @@ TemplateMaker::TemplateMaker(const ValueType& type, Content content, NodeId hold
       number = own.number_of(index + 1);
     };
     stored_.shows_numbers = visit_call_numbers(*tree, rename);
-    const std::vector<std::int64_t> repeated = sort_idle_transactions(*tree);
+    const std::vector<std::int64_t> repeated = normalize_transactions(*tree, holder, plan);
     change_transaction_ids(*tree, [&](std::int64_t id) {
       const std::size_t index = index_of(numbering.name_of(id, 0));
       if (std::find(repeated.begin(), repeated.end(), id) != repeated.end())
@@ -179,9 +209,12 @@ StoredValue TemplateMaker::describe(bool is_node_state) {
   if (!is_node_state) {
     stored_.role = call_role(*tree);
     const std::string_view name = held_by(*type_.schema, stored_.content.get()).schema->name;
-    stored_.is_read = stored_.role == CallRole::request && (name == "Get" || name == "Select") &&
-                      member_of(*tree, "tx") == nullptr && member_of(*tree, "forUpdate") == nullptr;
+    if (stored_.role == CallRole::request)
+      stored_.is_read_at = parts_that_only_read(name, *tree, plan_);
     stored_.ends_wait = member_of(*tree, call_fields::wait) != nullptr;
+    erase_member(*tree, call_fields::route);
+    erase_member(*tree, call_fields::callee);
+    stored_.fields_name_instance = merge_instances(*tree, plan_);
     return std::move(stored_);
   }
   stored_.is_suspended = member_of(*tree, call_fields::suspended) != nullptr;

@@ -25,17 +25,18 @@ struct StoredValue {
   std::uint64_t symmetric_hash = 0;  // the same whichever instance of a service the value mentions
   bool shows_numbers = false;        // it has a call with callbacks, whose number is not hidden
 
+  bool fields_name_instance = false;  // apart from the addresses of calls
+
   // These describe a message or timer, whose first name is its own call or slot.
   CallRole role = CallRole::none;
-  bool is_read = false;    // a request that changes nothing, if it goes to a built-in part
-  bool ends_wait = false;  // it is the response to an awaited call, its timeout, or a sleep
+  std::uint64_t is_read_at = 0;  // a bit for each part at which this request changes nothing
+  bool ends_wait = false;        // it is the response to an awaited call, its timeout, or a sleep
 
   // These describe a node state.
   std::uint16_t awaited = 0;    // a bit for each name that is one of the node's open calls or slots
   std::uint16_t swappable = 0;  // a bit for each name that can change places with the one before it
   bool is_suspended = false;
-  bool has_objects = false;  // which a suspended handler could share with the fields
-  bool fields_name_instance = false;
+  bool has_objects = false;       // which a suspended handler could share with the fields
   std::uint64_t fields_hash = 0;  // without the suspended handlers
 
   std::int64_t bytes_elsewhere() const { return bytes; }

@@ -6,7 +6,6 @@
 #include "core/base/call_fields.h"
 #include "core/base/encode.h"
 #include "core/base/packed.h"
-#include "core/run/script_tokens.h"
 
 namespace netsplit::script {
 namespace {
@@ -90,11 +89,6 @@ class NumberRewriter {
 };
 
 }  // namespace
-
-bool hides_call_numbers(std::string_view source) {
-  return source.find("onTimeout") == std::string_view::npos &&
-         !SourceTokens(source).may_read_hidden_fields();
-}
 
 bool CallNumbers::abstract(std::string_view packed, std::string& key) {
   const auto index_of = [&](const Number& number) -> std::int64_t {

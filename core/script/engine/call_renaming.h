@@ -1,8 +1,9 @@
 // Lets the handler cache reuse a step whose awaited calls merely have other numbers.
 //
-// A handler never sees these numbers. The runtime only copies them, compares them for equality, and
-// increments the counter of a callee. Two steps whose numbers are equal in the same places
-// therefore have the same result, up to a renaming. Calls with callbacks do show their numbers.
+// A handler normally never sees these numbers. The runtime only copies them, compares them for
+// equality, and increments the counter of a callee. Two steps whose numbers are equal in the same
+// places therefore have the same result, up to a renaming. Calls with callbacks do show their
+// numbers.
 #pragma once
 
 #include <cstdint>
@@ -15,9 +16,6 @@
 #include "core/threads/probe.h"
 
 namespace netsplit::script {
-
-// False if the script mentions anything with which it could read or write the number of a call.
-bool hides_call_numbers(std::string_view source);
 
 // The distinct numbers in the state and the event of one step, in the order of their appearance.
 class CallNumbers {

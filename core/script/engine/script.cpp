@@ -7,8 +7,9 @@
 #include "core/base/call_fields.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/fuzz/node_comparison.h"
 #include "core/linearizability/history_property.h"
-#include "core/script/engine/call_renaming.h"
+#include "core/run/script_bundle.h"
 #include "core/script/engine/script_session.h"
 #include "core/script/engine/script_world.h"
 
@@ -146,7 +147,6 @@ bool move_to_back(List& list, Is is) {
 
 Script::Script(std::string source, Declaration declaration)
     : source_(std::move(source)),
-      may_rename_calls_(hides_call_numbers(source_)),
       declaration_(std::move(declaration)),
       nodes_(kinds_of(declaration_.roles,
                       [](const auto& role) {
@@ -179,7 +179,17 @@ Script::Script(std::string source, Declaration declaration)
   for (const Fault& warning : declaration_.warnings) warnings_.add(warning);
 }
 
-std::vector<std::string> Script::warnings() const {
+std::vector<std::string> Script::warnings(const Setup& setup) const {
+  if (warnings_.saving_may_matter || declaration_.design.has_shared_initial_state) {
+    std::call_once(compared_with_node_, [&] {
+      for (const auto& [offset, text] :
+           fuzz::compare_with_node(setup, checked_.session).warnings()) {
+        const BundlePlace place = place_in_bundle(source_, offset);
+        warnings_.add({place.bundle_line, place.column, text,
+                       place.file.empty() ? "" : place.file + ":" + std::to_string(place.line)});
+      }
+    });
+  }
   std::vector<std::string> sentences;
   for (const Fault& warning : warnings_.all()) sentences.push_back(in_words(warning));
   return sentences;
@@ -245,7 +255,7 @@ Fact Script::fact_of(const Fault& fault) const {
   hasher.text(text);
   const auto value = static_cast<std::int64_t>(hasher.digest() >> 1);
   const std::lock_guard lock(faults_guard_);
-  faults_.emplace(value, text);
+  faults_.emplace(value, fault);
   return {fault_fact, fault.line, value, nobody};
 }
 
@@ -254,13 +264,18 @@ Verdict Script::judge_faults(const RunView& view) const {
   if (faults.size() == 0) return holds();
   const EstablishedFact& first = faults[0];
   const std::lock_guard lock(faults_guard_);
-  const auto text = faults_.find(first.value);
+  const auto known = faults_.find(first.value);
   const std::string who = first.by == nobody ? "" : view.name(first.by) + ", ";
   // What went on from a checkpoint knows the line alone.
-  const std::string what =
-      text != faults_.end() ? text->second : "line " + std::to_string(first.key) + " failed.";
-  return violated(who + what, first.by == nobody ? std::vector<NodeId>() : std::vector{first.by},
-                  first.event == no_event ? std::vector<EventIndex>() : std::vector{first.event});
+  const std::string what = known != faults_.end()
+                               ? in_words(known->second)
+                               : "line " + std::to_string(first.key) + " failed.";
+  Verdict verdict =
+      violated(who + what, first.by == nobody ? std::vector<NodeId>() : std::vector{first.by},
+               first.event == no_event ? std::vector<EventIndex>() : std::vector{first.event});
+  verdict.error = {ScriptError::Kind::in_handler, static_cast<std::int32_t>(first.key),
+                   known != faults_.end() ? known->second.column : 0};
+  return verdict;
 }
 
 Verdict Script::judge(std::size_t property, const RunView& view) const {

@@ -39,10 +39,8 @@ class Script : public std::enable_shared_from_this<Script> {
   const SessionRules& rules() const { return rules_; }
   const WorldTypes& types() const { return types_; }
 
-  // See call_renaming.h.
-  bool may_rename_calls() const { return may_rename_calls_; }
-
-  std::vector<std::string> warnings() const;
+  // The first call after saving may have mattered also compares this run with Node.js.
+  std::vector<std::string> warnings(const Setup& setup) const;
 
   // The calling thread's own.
   Interpreter& interpreter() const;
@@ -63,7 +61,6 @@ class Script : public std::enable_shared_from_this<Script> {
   Verdict judge_faults(const RunView& view) const;
 
   std::string source_;
-  bool may_rename_calls_;
   Declaration declaration_;
   Kinds<Node> nodes_;
   Kinds<Event> messages_;
@@ -75,8 +72,9 @@ class Script : public std::enable_shared_from_this<Script> {
   SessionRules rules_;
   check::CheckedProtocol checked_;
   mutable Warnings warnings_;
+  mutable std::once_flag compared_with_node_;
   mutable std::mutex faults_guard_;
-  mutable std::map<std::int64_t, std::string> faults_;  // by the hash of their text
+  mutable std::map<std::int64_t, Fault> faults_;  // by the hash of their text
 };
 
 // "line 3, column 9: there is no message Grantd; did you mean Granted?"

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/call_fields.h"
 #include "core/script/engine/script.h"
 
 namespace netsplit::script {
@@ -42,25 +43,36 @@ Occasion occasion_of(const Node& node, NodeId self, const Happening& happening, 
 }
 
 // Nothing if the key would cost more than it can save.
-std::optional<std::string> verdict_key(const Script& script, std::size_t property,
-                                       std::uint64_t roles, const RunView& view) {
+std::optional<std::string> verdict_key(std::size_t property, std::uint64_t roles,
+                                       const RunView& view, bool is_abstract) {
   constexpr std::size_t key_bytes_max = 8 << 10;
   ByteWriter key;
   key.integer(static_cast<std::uint64_t>(KeyKind::verdict));
   key.integer(property);
+  key.integer(static_cast<std::uint64_t>(is_abstract));
   key.integer(roles);
   for (NodeId id{0}; id.value < view.topology().node_count(); ++id.value) {
     const Node& node = *static_cast<const Node*>(view.state(id));
     if ((roles & Reading::role_of(node)) == 0) continue;
     if (key.bytes.size() + node.content.bytes.size() > key_bytes_max) return std::nullopt;
     key.integer(static_cast<std::uint64_t>(node.content.bytes.empty()));
-    if (!script.may_rename_calls()) {
+    if (!is_abstract) {
       key.bytes += node.content.bytes;
     } else if (!CallNumbers().abstract(node.content.bytes, key.bytes)) {
       return std::nullopt;
     }
   }
   return std::move(key.bytes);
+}
+
+// A request of a call with callbacks has its number in a visible field.
+bool shows_call_number(const Routine& routine) {
+  return routine.reads_call_number ||
+         std::any_of(routine.steps.begin(), routine.steps.end(), [](const Routine::Step& step) {
+           const std::string& fields = step.message.content.bytes;
+           return fields.find(call_fields::route) != std::string::npos &&
+                  fields.find(call_fields::call) == std::string::npos;
+         });
 }
 
 Observation handler_ran(const Declaration& declaration, const Happening& happening) {
@@ -172,8 +184,7 @@ bool Routines::handle(Node& node, ScriptContext& context, const Happening& happe
                     (happening.content != nullptr || shared_->is_large);
   Occasion occasion;
   if (routine.repeats)
-    occasion =
-        occasion_of(node, context.self(), happening, context.params().script->may_rename_calls());
+    occasion = occasion_of(node, context.self(), happening, !shared_->shows_numbers);
   Shard& shard = shard_of(occasion.key);
   if (routine.repeats) {
     const std::lock_guard lock(shard.guard);
@@ -193,8 +204,11 @@ bool Routines::handle(Node& node, ScriptContext& context, const Happening& happe
   if (!routine.repeats) return changed;
   Known known{changed ? node.content : Packed(), std::move(routine), std::move(occasion.numbers),
               changed};
-  if (!occasion.is_abstract || known.can_be_renamed())
+  if (occasion.is_abstract && shows_call_number(known.routine)) {
+    shared_->shows_numbers = true;
+  } else if (!occasion.is_abstract || known.can_be_renamed()) {
     remember(shard, std::move(occasion.key), std::move(known));
+  }
   return changed;
 }
 
@@ -206,7 +220,7 @@ Verdict Routines::judge(const Script& script, std::size_t property, const RunVie
   if (shared_->is_large && view.topology().node_count() <= nodes_max &&
       property < shared_->roles_read.size() && !shared_->reads_more[property]) {
     roles = shared_->roles_read[property];
-    key = verdict_key(script, property, roles, view);
+    key = verdict_key(property, roles, view, !shared_->shows_numbers);
   }
   if (!key) return script.interpreter().judge(EngineSurroundings(view, &read), property);
   Shard& shard = shard_of(*key);
@@ -222,7 +236,7 @@ Verdict Routines::judge(const Script& script, std::size_t property, const RunVie
   Known known;
   Verdict verdict =
       script.interpreter().judge(EngineSurroundings(view, &read, &known.routine), property);
-  if (read.parts != 0) {
+  if (read.parts != 0 || known.routine.reads_call_number) {
     shared_->reads_more[property] = true;
   } else if ((read.roles & ~roles) != 0) {
     shared_->roles_read[property] |= read.roles;

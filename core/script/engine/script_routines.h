@@ -62,6 +62,7 @@ class Routines {
   struct Shared {
     std::array<Shard, 16> shards;
     std::atomic<bool> is_large = false;
+    std::atomic<bool> shows_numbers = false;  // a step did, so later keys contain the numbers
     // What each property has ever read.
     std::array<std::atomic<std::uint64_t>, 64> roles_read{};
     std::array<std::atomic<bool>, 64> reads_more{};

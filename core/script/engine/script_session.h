@@ -28,7 +28,7 @@ class ScriptSession final : public NarratedSession {
   std::int64_t parameter(std::int64_t index) const override {
     return world_.params().values[static_cast<std::size_t>(index)];
   }
-  std::vector<std::string> warnings() const override { return script().warnings(); }
+  std::vector<std::string> warnings() const override { return script().warnings(setup()); }
   std::uint64_t clock_reads() const override { return world_.clock_reads(); }
   Suspended suspended(NodeId id) const override;
   std::string meter_fault(std::int64_t index) const override;

@@ -41,12 +41,12 @@ JSValue observe_call(JSContext* context, JSValueConst, int, JSValueConst* given,
   Observation observed{observed_kind(given[0]), NodeId{static_cast<std::int32_t>(peer->number)}};
   JS_ToInt64(context, &observed.number, given[2]);
   if (observed.kind == Observation::Kind::call_sent) {
-    int column = 0;
-    const int line = quickjs_calling_line(context, script_file_name, &column);
-    observed.value = static_cast<std::int64_t>(machine.source().offset_of(line, column));
+    observed.value = machine.accesses.offset();
     observed.text = machine.text(given[3]);
   }
   machine.handler->observe(observed);
+  if (observed.kind == Observation::Kind::condition_awaited)
+    machine.accesses.note(Precondition::no_wait_for_condition, observed.peer);
   return JS_UNDEFINED;
 }
 

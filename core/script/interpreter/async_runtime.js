@@ -11,6 +11,7 @@
  * @property {(failure: Failure) => void} [reject]  of a call
  * @property {Fields} [ticket]  of a call or a sleep
  * @property {() => unknown} [condition]  of ctx.until()
+ * @property {object} [timer]  what setTimeout() has returned
  */
 /**
  * @typedef {object} Runtime  what named_nodes.js uses of this file
@@ -179,12 +180,37 @@
     return wait_for({ ticket }, true);
   };
 
-  /** @type {Context["sleep"]} */
-  const sleep = (time) => {
+  /** @param {number} slot */
+  const sleep_fields = (slot) => ({ "_#slot": slot, "_#wait": ending.timer });
+
+  /** @type {(time: Parameters<Context["sleep"]>[0], wait?: Partial<Wait>) => Promise<void>} */
+  const sleep = (time, wait = {}) => {
     const slot = free_slot(undefined);
-    ctx.after(time, "sleep", { "_#slot": slot, "_#wait": ending.timer });
-    return wait_for({ ticket: { "_#call": 0, "_#slot": slot } });
+    ctx.after(time, "sleep", sleep_fields(slot));
+    wait.ticket = { "_#call": 0, "_#slot": slot };
+    return wait_for(wait);
   };
+
+  // A snapshot keeps the identity of an object in a field, so an empty object can name the timer.
+  // As in Node.js, a delay that is no number between 1 and 2^31 - 1 becomes one millisecond.
+  /** @type {typeof setTimeout} */
+  const set_timeout = (callback, milliseconds, ...values) => {
+    if (!native.isInHandler()) say("setTimeout() needs a node, so it can be used only in a handler");
+    if (typeof callback !== "function") say("setTimeout needs a function: setTimeout(() => …, 100)");
+    const delay_ms = Math.trunc(Number(milliseconds));
+    const timer = {};
+    sleep(1000 * (delay_ms >= 1 && delay_ms < 2 ** 31 ? delay_ms : 1), { timer })
+      .then(() => callback(...values));
+    return timer;
+  };
+
+  /** @type {typeof clearTimeout} */
+  const clear_timeout = (timer) => {
+    const index = timer ? waits().findIndex((wait) => wait.timer === timer) : -1;
+    if (index >= 0) ctx.cancel("sleep", sleep_fields(waits().splice(index, 1)[0].ticket?.["_#slot"]));
+  };
+
+  Object.assign(globalThis, { setTimeout: set_timeout, clearTimeout: clear_timeout });
 
   /** @type {Context["until"]} */
   const until = (condition) => {

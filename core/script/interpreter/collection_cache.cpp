@@ -257,24 +257,7 @@ struct CachedCollection::Writer {
     return true;
   }
 
-  // The unchanged entries are sorted, so only a changed one can be out of order.
-  bool has_unsorted_keys() const {
-    const auto descends = [&](JSValueConst first, JSValueConst second) {
-      std::string a;
-      std::string b;
-      return JS_IsUndefined(first) == 0 && JS_IsUndefined(second) == 0 &&
-             cached.values_.write_value(first, place, a, depth + 1) &&
-             cached.values_.write_value(second, place, b, depth + 1) && key_before(b, a);
-    };
-    return std::any_of(cached.stale_keys_.begin(), cached.stale_keys_.end(), [&](const Owned& key) {
-      QuickjsEntry entry{};
-      return quickjs_find_entry(cached.context_, cached.object_, key.get(), &entry) != 0 &&
-             (descends(entry.previous, entry.key) || descends(entry.key, entry.next));
-    });
-  }
-
   void sort_by_key() {
-    if (has_unsorted_keys()) cached.values_.note_loss(PackedValues::Loss::order, place);
     std::sort(changed.begin(), changed.end(), [&](const Changed& a, const Changed& b) {
       return key_before(bytes_of(a), bytes_of(b));
     });

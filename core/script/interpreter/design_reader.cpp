@@ -1,7 +1,9 @@
 #include "core/script/interpreter/design_reader.h"
 
-#include <map>
+#include <set>
+#include <string>
 #include <string_view>
+#include "core/script/interpreter/interpreter_declaration.h"
 
 namespace netsplit::script {
 namespace {
@@ -15,40 +17,112 @@ JSValueConst own_member(Machine& machine, JSValueConst object, std::string_view 
   return member;
 }
 
+using NameSet = std::set<std::string, std::less<>>;
+
+NameSet methods_of_handles(Machine& machine, JSValueConst handles) {
+  NameSet methods;
+  for (const std::string& node : names_in(machine, handles, JS_GPN_ENUM_ONLY)) {
+    const JSValueConst handle = own_member(machine, handles, node);
+    for (std::string& method : names_in(machine, handle, JS_GPN_ENUM_ONLY))
+      methods.insert(std::move(method));
+  }
+  return methods;
+}
+
+// The first token of a chain such as `ctx.parts["db"]?.get`, whose last name is at `i`.
+TokenIndex root_of_chain(const SourceTokens& tokens, TokenIndex i) {
+  while (tokens.is(i - 1, {"."}) && !tokens.is(i - 2, {"."})) {
+    i -= tokens.is(i - 2, {"?"}) ? 3 : 2;
+    while (tokens.is(i, {")", "]"})) i = tokens.partner(i) - 1;
+  }
+  return i;
+}
+
+// A Map has methods with the names of a part's, but only the result of a part's is a promise.
+bool is_used_as_promise(const SourceTokens& tokens, TokenIndex root, TokenIndex open) {
+  const TokenIndex next = tokens.partner(open) + 1;
+  if (tokens.is(next, {"."})) return tokens.is(next + 1, {"then", "catch", "finally"});
+  return tokens.is(root - 1, {"await", "return"}) || tokens.is_arrow(root - 2) ||
+         tokens.is(tokens.parent(root) - 2, {"all", "allSettled", "race", "any"});
+}
+
+// Any variable may hold a part's handle, so this goes by the names of the methods. A run reports
+// the calls that it reaches, whatever they turn out to call.
 std::vector<std::int64_t> call_offsets(Machine& machine) {
   const SourceTokens& tokens = machine.source().tokens();
   const JSValueConst handles = own_member(machine, machine.context_object.get(), "parts");
-  std::map<std::string_view, std::string_view> databases;  // by the name of a transaction
+  const NameSet methods = methods_of_handles(machine, handles);
   std::vector<std::int64_t> offsets;
   for (TokenIndex i = 0; i < tokens.size(); ++i) {
-    if (!tokens.is_word(i) || !tokens.is(i + 1, {"."}) || !tokens.is(i + 3, {"("})) continue;
-    if (tokens.is(i - 1, {"."}) && !tokens.is(i - 2, {"parts"})) continue;
-    const auto database = databases.find(tokens[i].text);
-    const std::string_view node = database != databases.end() ? database->second : tokens[i].text;
-    const std::string_view method = tokens[i + 2].text;
-    const bool is_plain_call = node == "ctx" && method == "call" && tokens.is(i - 1, {"await"});
-    const JSValueConst function = own_member(machine, own_member(machine, handles, node), method);
-    if (!is_plain_call && JS_IsFunction(machine.context(), function) == 0) continue;
-    // If the user wrote the handle, the call is observed inside it.
-    if (!is_plain_call && machine.text(machine.field(function, "fileName").get())
-                              .ends_with(script_file_name))
-      continue;
-    offsets.push_back(static_cast<std::int64_t>(tokens[i + 3].begin));
-    if (method != "transaction") continue;
-    TokenIndex parameter = i + 4;
-    while (tokens.is(parameter, {"async", "function", "("})) ++parameter;
-    if (tokens.is_word(parameter)) databases[tokens[parameter].text] = node;
+    if (!tokens.is_word(i) || !tokens.is(i + 1, {"("})) continue;
+    const TokenIndex root = root_of_chain(tokens, i);
+    const bool is_awaited = tokens.is(root - 1, {"await"});
+    const bool is_plain_call = is_awaited && tokens.is(i, {"call"});
+    if (!is_plain_call && !methods.contains(tokens[i].text)) continue;
+    const bool names_node =
+        root < i && JS_IsObject(own_member(machine, handles, tokens[i - 2].text));
+    const bool is_other_method =
+        tokens.is(root, {"this", "super"}) ||
+        (root == i && (!is_awaited || machine.source().declares(tokens[i].text)));
+    if (!is_other_method && (names_node || is_used_as_promise(tokens, root, i + 1)))
+      offsets.push_back(static_cast<std::int64_t>(tokens[i + 1].begin));
   }
   return offsets;
+}
+
+// Whether the script has written or replaced a member of the object or of one of its prototypes.
+bool has_own_method(Machine& machine, JSValueConst object) {
+  JSContext* context = machine.context();
+  for (Owned at = machine.own(JS_DupValue(context, object));
+       JS_IsObject(at.get()) && quickjs_kind(at.get()) != QUICKJS_PROXY;
+       at = machine.own(JS_GetPrototype(context, at.get()))) {
+    for (const std::string& name : names_in(machine, at.get(), 0)) {
+      const JSValueConst member = own_member(machine, at.get(), name);
+      if (name != "constructor" && quickjs_is_script_function(context, member) != 0) return true;
+    }
+  }
+  return false;
+}
+
+// The names are packed, because the model checker looks for them in saved values.
+void read_reductions(Machine& machine, const Role& role, DesignInfo::Part& part) {
+  const Owned declared = machine.field(role.constructor.get(), "reductions");
+  const auto member = [&](std::string_view name) {
+    return own_member(machine, declared.get(), name);
+  };
+  const auto packed = [&](JSValueConst name) {
+    if (!JS_IsString(name)) return std::string();
+    const JSAtom atom = JS_ValueToAtom(machine.context(), name);
+    std::string text = machine.names().of(atom).packed;
+    JS_FreeAtom(machine.context(), atom);
+    return text;
+  };
+  const auto packed_list = [&](JSValueConst list) {
+    std::vector<std::string> names;
+    each_part(machine, list,
+              [&](const std::string&, JSValueConst name) { names.push_back(packed(name)); });
+    return names;
+  };
+  part.assigns_instances = JS_ToBool(machine.context(), member("assignsInstances")) == 1;
+  part.is_built_in = !has_own_method(machine, role.constructor.get()) &&
+                     !has_own_method(machine, role.prototype.get());
+  if (!part.is_built_in) return;
+  part.reads = packed_list(member("reads"));
+  part.locking_fields = packed_list(member("lockingFields"));
+  part.transaction_counter = packed(member("transactionCounter"));
+  part.open_transactions = packed(member("openTransactions"));
 }
 
 }  // namespace
 
 DesignInfo read_design(Machine& machine) {
-  DesignInfo design;
+  DesignInfo design = machine.declaration.design;
   design.calls = call_offsets(machine);
   for (std::size_t i = 0; i < machine.roles.size(); ++i) {
     const JSValueConst role = machine.roles[i].constructor.get();
+    const Fault place = machine.source().fault_at_member(machine.roles[i].name, {}, {});
+    design.classes.push_back(
+        static_cast<std::int64_t>(machine.source().offset_of(place.line, place.column)));
     if (JS_IsFunction(machine.context(), machine.field(role, "connect").get()) == 0) continue;
     const Owned options = machine.field(role, "options");
     const auto is_on = [&](std::string_view name) {
@@ -60,6 +134,7 @@ DesignInfo read_design(Machine& machine) {
                             .may_always_fail = is_on("mayAlwaysFail"),
                             .submits_twice = is_on("doubleSubmit"),
                             .never_fails = can_fail && !is_on("errors")});
+    read_reductions(machine, machine.roles[i], design.parts.back());
   }
   return design;
 }

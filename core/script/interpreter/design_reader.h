@@ -6,8 +6,7 @@
 
 namespace netsplit::script {
 
-// A call is found only if it is written with the node's own name, as in `db.get(…)`, or with the
-// parameter of a transaction. Requires: the machine has its roles.
+// Requires: the machine has its roles.
 DesignInfo read_design(Machine& machine);
 
 }  // namespace netsplit::script

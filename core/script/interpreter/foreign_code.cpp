@@ -66,7 +66,6 @@ std::string_view replacement_for_global(std::string_view name) {
   constexpr std::string_view timers = "use ctx.sleep(), or ctx.after() and ctx.cancel()";
   constexpr std::string_view strings = "use strings";
   constexpr std::pair<std::string_view, std::string_view> replacements[] = {
-      {"crypto", "use ctx.uniqueId() for a new id, and hash(value) for a digest"},
       {"require", modules},
       {"module", modules},
       {"exports", modules},

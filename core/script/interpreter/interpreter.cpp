@@ -9,6 +9,7 @@
 #include "core/script/interpreter/calls.h"
 #include "core/script/interpreter/interpreter_machine.h"
 #include "core/script/interpreter/narrator.h"
+#include "core/script/interpreter/predicates.h"
 
 namespace netsplit::script {
 namespace {
@@ -143,6 +144,8 @@ std::string with_line(const Fault& fault) {
   return fault.in_file + ": " + fault.text + place + " of the bundle)";
 }
 
+Verdict faulty_at(const Fault& fault) { return faulty(with_line(fault), fault.line, fault.column); }
+
 // `measure` is a number, or {value, why}. Nothing with an exception when it is neither.
 std::optional<Verdict> within_budget(Machine& machine, JSValueConst measure, JSValueConst limit) {
   const bool has_words = JS_IsObject(measure) && quickjs_kind(measure) == QUICKJS_OBJECT;
@@ -204,18 +207,20 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
     return std::nullopt;
   }
   JSValueConst function = handler != nullptr ? handler->get() : JS_UNDEFINED;
+  const Accesses::Scope observed(machine.accesses, around);
   machine.names().tidy();
   machine.asked = 0;
   std::string state;
   state.reserve(node.content.bytes.size() + node.content.bytes.size() / 8 + 8);
   CollectionCache* cache = nullptr;
-  if (node.content.bytes.size() >= CollectionCache::state_bytes_min)
+  if (node.content.bytes.size() >= CollectionCache::state_bytes_min && !machine.has_node_semantics)
     cache = &machine.collections_of(around.self(), false);
   const bool done = [&] {
     const CollectionCache::Watch watch(cache);
     const Owned self = machine.object_of(role, node.content.bytes, role.prototype.get(), cache);
     if (self.failed()) return false;
     JS_PreventExtensions(machine.context(), self.get());
+    machine.accesses.set_self(self.get());
     JSValueConst given[4] = {machine.context_object.get(), JS_UNDEFINED, JS_UNDEFINED,
                              JS_UNDEFINED};
     int count = 1;
@@ -258,15 +263,17 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
     PackedValues::StateNotes notes;
     {
       const CollectionCache::Use use(machine.values(), cache);
+      const PackedValues::KeepScope scope(machine.values(), role.kept());
       if (!role.is_own) return machine.values().write_group(self.get(), place, state, hidden_);
       if (!machine.values().write_state(self.get(), true, place, state, notes, hidden_))
         return false;
     }
-    machine.mistakes.note_saved_state(role, function, notes);
+    machine.mistakes.note_saved_state(role, notes);
     machine.mistakes.note_deleted_fields(role, self.get());
     return true;
   }();
   machine.handler = nullptr;
+  machine.accesses.set_self(JS_UNDEFINED);
   if (async != nullptr) async->finish();
   if (!done) {
     Fault fault = machine.fault(function);
@@ -280,12 +287,13 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
 Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   Machine& machine = *machine_;
   const Call call(machine, around, &Machine::view);
+  const Accesses::Scope observed(machine.accesses, around);
   const Owned& function = machine.properties.at(property);
   machine.judged = {static_cast<std::int64_t>(property)};
   const Owned value = call_property(machine, function.get());
   const Machine::Judged judged = std::exchange(machine.judged, {});
   const PropertyKind kind = machine.declaration.properties[property].kind;
-  if (value.failed()) return faulty(with_line(machine.fault(function.get())));
+  if (value.failed()) return faulty_at(machine.fault(function.get()));
   // A property that takes the world may apply its helper in another state.
   if (judged.helpers_created > 0 && judged.helpers_applied == 0) {
     const std::string mistake =
@@ -298,7 +306,7 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
   }
   if (kind == PropertyKind::budget) {
     const auto verdict = within_budget(machine, value.get(), machine.limits[property].get());
-    return verdict ? *verdict : faulty(with_line(machine.fault(function.get())));
+    return verdict ? *verdict : faulty_at(machine.fault(function.get()));
   }
   const bool said = JS_ToBool(machine.context(), value.get()) == 1;
   const bool is_sometimes = kind == PropertyKind::sometimes;
@@ -317,7 +325,12 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
     // An invariant may return a field that is null until something goes wrong.
     const bool is_suspect =
         kind == PropertyKind::finally || JS_IsBool(value.get()) || JS_IsNumber(value.get());
-    if (!is_predicate && !is_sometimes && is_suspect) machine.mistakes.note_false_from(property);
+    const auto evaluate_again = [&] {
+      if (call_property(machine, function.get()).failed()) machine.fault();  // clears the exception
+    };
+    if (!is_predicate && !is_sometimes && is_suspect &&
+        !may_describe_violation(machine, function.get(), value.get(), evaluate_again))
+      machine.mistakes.note_false_from(property);
     return is_sometimes ? not_seen() : holds();
   }
   if (is_predicate && !is_sometimes)

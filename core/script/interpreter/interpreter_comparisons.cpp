@@ -1,4 +1,5 @@
 // equal() and hash(): what FIELDS gives a compiled type. Both go by a value's packed bytes.
+#include "core/base/call_fields.h"
 #include "core/base/hash.h"
 #include "core/script/interpreter/interpreter_machine.h"
 
@@ -7,8 +8,11 @@ namespace {
 
 // Sixteen bytes count as a step, or a loop over large values would hardly meet its limit.
 bool pack_compared(JSContext* context, JSValueConst value, std::string& bytes) {
-  return Machine::of(context).values().write(value, Place{nullptr, "value", -1}, bytes) &&
-         quickjs_count_steps(context, bytes.size() / 16) == 0;
+  Machine& machine = Machine::of(context);
+  const PackedValues::KeepScope scope(machine.values(), PackedValues::Kept::nothing);
+  if (!machine.values().write(value, Place{nullptr, "value", -1}, bytes)) return false;
+  if (bytes.find(call_fields::route) != std::string::npos) machine.accesses.note_call_number_read();
+  return quickjs_count_steps(context, bytes.size() / 16) == 0;
 }
 
 JSValue equal_values(JSContext* context, JSValueConst, int, JSValueConst* given, int) {

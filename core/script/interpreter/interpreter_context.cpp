@@ -89,6 +89,9 @@ std::optional<Event> event_of(Machine& machine, int count, JSValueConst* given, 
                                       ": name its fields, as in {value: 1}");
     return std::nullopt;
   }
+  // Two timers are the same if their bytes are.
+  const PackedValues::KeepScope scope(
+      machine.values(), is_message ? PackedValues::Kept::everything : PackedValues::Kept::nothing);
   if (!machine.values().write_group(given[1], Place{nullptr, name, -1}, event.content.bytes))
     return std::nullopt;
   return event;
@@ -196,6 +199,7 @@ JSValue clock(JSContext* context, JSValueConst, int, JSValueConst*, int is_wall)
   Machine& machine = Machine::of(context);
   Surroundings* handler = handler_of(machine);
   if (handler == nullptr) return JS_EXCEPTION;
+  machine.accesses.note(Precondition::no_clock_read);
   if (machine.is_testing_condition) {
     machine.mistakes.note(
         "the passing of time does not wake ctx.until, which tests its condition only after a "

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/run/node_semantics.h"
 #include "core/script/embedded_texts.h"
 #include "core/script/interpreter/async_handlers.h"
 #include "core/script/interpreter/calls.h"
@@ -63,6 +64,9 @@ Machine::Machine(std::string_view source) : source_(std::string(source)) {
   JS_SetMemoryLimit(engine_.runtime, memory_max);
   JS_SetMaxStackSize(engine_.runtime, stack_max);
   JS_SetInterruptHandler(engine_.runtime, interrupt, this);
+  quickjs_watch(context_)->script_file = script_file_name;
+  has_node_semantics = netsplit::has_node_semantics(source);
+  if (has_node_semantics) values_.keep_everything();
   if (source_.has_import()) names_.add_all(SourceText(part_fields));
   names_.add_all(source_);
   mentions_author =
@@ -117,6 +121,10 @@ std::optional<Fault> Machine::run_prelude_text() {
                  return JS_NewBool(context, Machine::of(context).values().is_record(given[0]));
                });
   add_function(native.get(), "condition", 1, condition_of);
+  add_function(native.get(), "isInHandler", 0,
+               [](JSContext* context, JSValueConst, int, JSValueConst*, int) {
+                 return JS_NewBool(context, Machine::of(context).handler != nullptr);
+               });
   add_function(native.get(), "print", 2,
                [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
                  Machine& machine = Machine::of(context);
@@ -201,6 +209,7 @@ std::optional<Fault> Machine::run_script() {
   if (async_handlers && !async_handlers->number_heap()) return fault();
   HandlerCalls::add_frame_model(*this);
   if (frame_model.failed()) return fault();
+  accesses.choose_names();
   names_.keep();
   return std::nullopt;
 }
@@ -341,6 +350,7 @@ CollectionCache& Machine::collections_of(NodeId id, bool is_for_properties) {
 Owned Machine::object_of(const Role& role, std::string_view state, JSValueConst prototype,
                          CollectionCache* cache) {
   const CollectionCache::Use use(values_, cache);
+  if (has_node_semantics) values_.forget_labels();
   Owned object = own(values_.read_group(state, prototype));
   if (object.failed()) return object;
   for (const Role::Field& field : role.fields) {

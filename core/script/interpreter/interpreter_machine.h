@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "core/script/declaration.h"
+#include "core/script/interpreter/accesses.h"
 #include "core/script/interpreter/collection_cache.h"
 #include "core/script/interpreter/interpreter_names.h"
 #include "core/script/interpreter/mistakes.h"
@@ -54,6 +55,11 @@ struct Role {
   std::vector<Owned> messages;  // the handler of each; undefined where there is none
   std::vector<Owned> timers;
   std::vector<Owned> requests;
+
+  // A part models a real system, so it does not depend on the order of its own Maps.
+  PackedValues::Kept kept() const {
+    return is_own ? PackedValues::Kept::everything : PackedValues::Kept::order_of_keys;
+  }
 };
 
 // QuickJS itself. What it holds is freed before it.
@@ -187,9 +193,11 @@ class Machine {
   Judged judged;
 
   Mistakes mistakes{*this};
-  bool mentions_author = false;  // the source may read who established a fact, or when
-  bool read_untracked = false;   // this call has read a value that a model checker does not have
-  bool may_rank_times = false;   // in a model checker, the times of operations are ranks
+  Accesses accesses{*this};
+  bool has_node_semantics = false;  // see core/run/node_semantics.h
+  bool mentions_author = false;     // the source may read who established a fact, or when
+  bool read_untracked = false;      // this call has read a value that a model checker does not have
+  bool may_rank_times = false;      // in a model checker, the times of operations are ranks
 
   // What properties have seen of a node, while its bytes are the same.
   struct Seen {

@@ -11,6 +11,10 @@ const Number* self_of(JSContext* context, JSValueConst self) {
   const Number* number = PackedValues::number_of(self);
   if (number == nullptr)
     throw_text(context, "this method can be called only on a token, an epoch or a node");
+  if (number != nullptr && number->kind == PackedKind::node) {
+    Machine::of(context).accesses.note(Precondition::no_node_identified,
+                                       NodeId{static_cast<std::int32_t>(number->number)});
+  }
   return number;
 }
 

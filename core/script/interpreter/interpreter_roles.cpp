@@ -53,12 +53,15 @@ std::optional<Fault> read_state(Machine& machine, Role& role) {
   PackedValues::StateNotes notes;
   const auto write = [&](JSValueConst value, bool is_whole, std::string& bytes) {
     const Place place{nullptr, role.name, -1};
+    const PackedValues::KeepScope scope(machine.values(), role.kept());
+    // After a crash, the initial state is joined with a disk that a handler has written.
+    machine.values().forget_labels(std::int64_t{PackedValues::bytes_max});
     if (role.is_own) return machine.values().write_state(value, is_whole, place, bytes, notes);
     return is_whole ? machine.values().write_group(value, place, bytes)
                     : machine.values().write(value, place, bytes);
   };
   if (!write(made.get(), true, role.state)) return at_field(machine, role);
-  machine.mistakes.note_saved_state(role, role.constructor.get(), notes);
+  machine.mistakes.note_saved_state(role, notes);
   const auto visit = [](void* to, JSAtom name, JSValueConst) {
     static_cast<Role*>(to)->fields.push_back({name, {}, false});
     return 0;

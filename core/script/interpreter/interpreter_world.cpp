@@ -109,6 +109,7 @@ JSValue ranked_operation(Machine& machine, const OperationRecord& record) {
 }
 
 JSValue history(Machine& machine, Surroundings& view) {
+  machine.accesses.note(Precondition::only_states_read);
   JSContext* context = machine.context();
   const JSValue list = JS_NewArray(context);
   const bool ranks = machine.may_rank_times && view.is_model_state();
@@ -155,6 +156,7 @@ JSValue facts(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
   Machine& machine = Machine::of(context);
   Surroundings* view = view_of(machine);
   if (view == nullptr) return JS_EXCEPTION;
+  machine.accesses.note(Precondition::only_states_read);
   const JSValue list = JS_NewArray(context);
   for (const EstablishedFact& fact : view->facts(machine.text(given[0]))) {
     const JSValue one = seen_fact(machine, fact);
@@ -173,6 +175,7 @@ JSValue never_two(JSContext* context, JSValueConst, int, JSValueConst* given, in
     return throw_text(
         context,
         "expected a function that describes the violation: neverTwo(name, (first, second) => `…`)");
+  machine.accesses.note(Precondition::only_states_read);
   const std::vector<EstablishedFact> two = view->contradiction(machine.text(given[0]));
   if (two.empty()) return JS_UNDEFINED;
   const Owned one = machine.own(seen_fact(machine, two[0]));
@@ -210,6 +213,7 @@ JSValue messages(JSContext* context, JSValueConst, int count, JSValueConst* give
   if (!any && kind == names.end())
     return throw_text(context, "there is no message " + machine.text(given[0]));
   // A checker and a run keep them in orders of their own.
+  machine.accesses.note(Precondition::only_states_read);
   std::vector<MessageInFlight> sent = view->messages();
   if (!any)
     std::erase_if(sent, [&](const auto& one) { return one.content.kind != kind - names.begin(); });
@@ -249,11 +253,27 @@ JSValue of_world(JSContext* context, JSValueConst, int, JSValueConst*, int of) {
   return JS_UNDEFINED;
 }
 
+// Properties do not run in Node.js, so they may always rely on the documented order.
+std::string as_usually_saved(Machine& machine, const Role& role, const Node& node) {
+  const Owned object = machine.object_of(role, node.content.bytes, JS_UNDEFINED);
+  const PackedValues::KeepScope scope(machine.values(), PackedValues::Kept::nothing);
+  PackedValues::StateNotes notes;
+  std::string bytes;
+  if (!object.failed() && machine.values().write_state(object.get(), true, {}, bytes, notes))
+    return bytes;
+  machine.fault();  // clears the exception
+  return {};
+}
+
 Owned seen_anew(Machine& machine, const Node& node, NodeId id, CollectionCache* cache = nullptr) {
   JSContext* context = machine.context();
   const Role& role = machine.roles.at(node.kind);
+  const std::string sorted =
+      machine.has_node_semantics ? as_usually_saved(machine, role, node) : "";
   machine.values().fixed = true;
-  Owned object = machine.object_of(role, node.content.bytes, role.view.get(), cache);
+  Owned object = sorted.empty()
+                     ? machine.object_of(role, node.content.bytes, role.view.get(), cache)
+                     : machine.object_of(role, sorted, role.view.get());
   machine.values().fixed = false;
   if (object.failed()) return object;
   JS_DefinePropertyValueStr(context, object.get(), "node", machine.node(id), 0);
@@ -334,6 +354,7 @@ JSValue condition_of(JSContext* context, JSValueConst, int, JSValueConst* given,
   const PackedValues::Number* number = PackedValues::number_of(given[0]);
   if (view == nullptr || number == nullptr) return JS_EXCEPTION;
   const NodeId id{static_cast<std::int32_t>(number->number)};
+  machine.accesses.note(Precondition::only_states_read);
   return machine.text_value(enumerator_name_of(view->condition(id)));
 }
 

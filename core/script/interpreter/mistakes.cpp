@@ -126,7 +126,7 @@ void Mistakes::warn_once(const Fault& warning) {
 
 void Mistakes::note(const std::string& text) {
   int column = 0;
-  const int line = quickjs_calling_line(machine_.context(), script_file_name, &column);
+  const int line = quickjs_calling_line(machine_.context(), &column);
   const Role* role = machine_.running_role;
   if (line == 0 && role != nullptr && !role->is_own) return;
   if (machine_.is_loaded() && !is_new("note " + std::to_string(line) + text)) return;
@@ -208,29 +208,14 @@ void Mistakes::note_unhandled(const Role& role, const Happening& happening) {
                : std::string("a timer calls a method of the node that set it"))));
 }
 
-bool Mistakes::may_change(JSValueConst object) {
-  if (quickjs_kind(object) != QUICKJS_OBJECT) return true;
-  if (!changed_fields_) changed_fields_ = changed_fields(machine_.source());
-  const std::vector<std::string> names = names_in(machine_, object, JS_GPN_ENUM_ONLY);
-  return names.empty() || std::any_of(names.begin(), names.end(), [&](const std::string& name) {
-           return changed_fields_->contains(name);
-         });
+void Mistakes::note_saved_state(const Role& role, const PackedValues::StateNotes& notes) {
+  for (const PackedValues::Loss& loss : notes.losses) note_loss(role, loss);
+  if (notes.has_shared_object) note_lost_identity();
 }
 
-void Mistakes::note_saved_state(const Role& role, JSValueConst function,
-                                const PackedValues::StateNotes& notes) {
-  for (const PackedValues::Loss& loss : notes.losses) note_loss(role, loss);
-  for (const PackedValues::Alias& alias : notes.aliases) {
-    const std::string places = alias.first + " and " + alias.second;
-    if (!may_change(alias.object)) {
-      unreported_alias_ = places;
-      continue;
-    }
-    return warn_once(at_function(
-        function, places +
-                      " are one object, but become two copies when this handler ends: store it "
-                      "once and keep its index or key, or copy it with { ...value }"));
-  }
+void Mistakes::note_lost_identity() {
+  if (!machine_.is_loaded()) machine_.declaration.design.has_shared_initial_state = true;
+  machine_.accesses.note_saving_may_matter();
 }
 
 void Mistakes::note_loss(const Role& role, const PackedValues::Loss& loss) {
@@ -238,19 +223,11 @@ void Mistakes::note_loss(const Role& role, const PackedValues::Loss& loss) {
   if (loss.kind == Loss::identity) {
     if (!machine_.is_loaded()) has_constant_in_initial_state_ = true;
     note_simplification("constant saved");
+    return note_lost_identity();
   }
   const std::string key = std::to_string(loss.kind) + std::to_string(loss.extra) + loss.path;
   if (noted_losses_.size() >= seen_keys_max || !noted_losses_.insert(key).second) return;
   const SourceText& source = machine_.source();
-  if (loss.kind == Loss::order) {
-    if (!order_uses_) order_uses_ = uses_of_order(source);
-    const auto use = order_uses_->find(loss.name);
-    if (use == order_uses_->end()) return;
-    return warn_once(source.fault_at(
-        use->second, "this depends on the order of " + loss.path +
-                         ", which is sorted when it is saved and forgets the order of insertion: "
-                         "keep the keys in an array, or sort them here"));
-  }
   if (loss.kind == Loss::negative_zero) {
     const std::optional<std::size_t> use = use_of_zero_sign(source, loss.name);
     if (!use) return;
@@ -258,13 +235,9 @@ void Mistakes::note_loss(const Role& role, const PackedValues::Loss& loss) {
         *use, "this can tell -0 from 0, but " + loss.path +
                   " is -0 and becomes 0 when it is saved: keep the sign in another field"));
   }
-  if (loss.kind == Loss::identity && !is_changed_by_method(source, loss.name)) return;
   const std::string_view inside = std::string_view(loss.path).substr(role.name.size() + 1);
   const std::string text =
-      loss.kind == Loss::extras
-          ? extras_warning(loss.extra)
-          : " holds a top-level constant, so changing it would change the constant in Node.js, but "
-            "here it changes a copy: store structuredClone(constant)";
+      loss.kind == Loss::extras ? extras_warning(loss.extra) : changed_constant_words;
   warn_once(source.fault_at_member(role.name, inside.substr(0, inside.find_first_of(".[")),
                                    loss.path + text));
 }
@@ -292,9 +265,6 @@ void Mistakes::note_equal_contents(JSValueConst a, JSValueConst b) {
         "this compares a constant with a copy, and the two are never identical. Messages, timers "
         "and saved arrays, Maps and Sets hold copies: use equal(a, b), or use strings as "
         "constants");
-  } else if (!is_a_constant && !unreported_alias_.empty()) {
-    note("this compares objects by identity, but " + unreported_alias_ +
-         " became two copies when they were saved: compare their ids, or use equal(a, b)");
   }
 }
 
@@ -302,8 +272,6 @@ void Mistakes::note_false_from(std::size_t property) {
   const std::string& name = machine_.declaration.properties[property].name;
   if (!is_new("false " + name)) return;
   const JSValueConst function = machine_.properties[property].get();
-  if (!machine_.is_own_function(function)) return;
-  if (may_return_text(SourceText(machine_.text(function)), machine_.source())) return;
   warn_at(function,
           "the property " + name +
               " returns false or nothing, which means that it found no violation. If it is a "

@@ -6,7 +6,6 @@
 
 #include <cstddef>
 #include <functional>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -20,6 +19,10 @@ namespace netsplit::script {
 
 class Machine;
 struct Role;
+
+inline constexpr const char* changed_constant_words =
+    " holds a top-level constant, so changing it would change the constant in Node.js, but here "
+    "it changes a copy: store structuredClone(constant)";
 
 class Mistakes {
  public:
@@ -36,9 +39,7 @@ class Mistakes {
   // Warns when a queue gets its first request, if the script cannot delete a message.
   void note_event(const Role& role, const Happening& happening);
   void note_unhandled(const Role& role, const Happening& happening);
-  // `function` is the handler or constructor that has produced the state.
-  void note_saved_state(const Role& role, JSValueConst function,
-                        const PackedValues::StateNotes& notes);
+  void note_saved_state(const Role& role, const PackedValues::StateNotes& notes);
   void note_deleted_fields(const Role& role, JSValueConst self);
   void note_false_from(std::size_t property);
   void note_hidden_field(const std::string& message, const std::string& field);
@@ -49,8 +50,7 @@ class Mistakes {
   bool is_new(std::string key);
   // Reports each warning once, also while the script is loading.
   void warn_once(const Fault& warning);
-  // False for a plain object none of whose fields the script ever changes: its copies stay equal.
-  bool may_change(JSValueConst object);
+  void note_lost_identity();
   void note_loss(const Role& role, const PackedValues::Loss& loss);
   void note_simplification(std::string name);
   void note_equal_contents(JSValueConst a, JSValueConst b);
@@ -66,11 +66,8 @@ class Mistakes {
   Machine& machine_;
   std::set<std::string, std::less<>> seen_;
   std::optional<std::set<std::string, std::less<>>> written_fields_;
-  std::optional<std::set<std::string, std::less<>>> changed_fields_;
-  std::optional<std::map<std::string, std::size_t, std::less<>>> order_uses_;
   std::set<std::string, std::less<>> noted_losses_;
   bool has_constant_in_initial_state_ = false;  // an array, a Map or a Set
-  std::string unreported_alias_;  // two places that have held the same unchanging object
 };
 
 }  // namespace netsplit::script

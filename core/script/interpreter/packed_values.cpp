@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <memory>
 #include <utility>
 
+#include "core/base/call_fields.h"
 #include "core/base/encode.h"
 #include "core/script/interpreter/collection_cache.h"
 #include "core/script/interpreter/quickjs_inside.h"
@@ -12,7 +14,6 @@
 namespace netsplit::script {
 namespace {
 
-constexpr std::size_t aliases_max = 16;
 constexpr std::size_t losses_max = 16;
 constexpr double whole_max = 9007199254740991;  // 2^53 - 1: up to here every whole number is exact
 
@@ -237,8 +238,7 @@ JSValue PackedValues::read_list(ByteReader& from, int depth) {
   return list;
 }
 
-JSValue PackedValues::read_entries(ByteReader& from, int depth, bool is_set) {
-  const std::uint64_t count = from.integer();
+JSValue PackedValues::read_entries(ByteReader& from, std::uint64_t count, int depth, bool is_set) {
   if (cache_ != nullptr) {
     const PackedKind kind = is_set ? PackedKind::set : PackedKind::map;
     if (const auto map = cache_->read(*this, from, count, kind, depth)) return *map;
@@ -298,7 +298,8 @@ JSValue PackedValues::read_unfixed(ByteReader& from, int depth, bool is_disk) {
       return read_list(from, depth);
     case PackedKind::set:
     case PackedKind::map:
-      return read_entries(from, depth, static_cast<PackedKind>(kind) == PackedKind::set);
+      return read_entries(from, from.integer(), depth,
+                          static_cast<PackedKind>(kind) == PackedKind::set);
     case PackedKind::lock: {
       const JSValue owner = read_value(from, depth + 1, false);
       if (JS_IsException(owner)) return owner;
@@ -312,6 +313,9 @@ JSValue PackedValues::read_unfixed(ByteReader& from, int depth, bool is_disk) {
                     field_flags());
     }
     case PackedKind::group:
+      if (kept_ == Kept::everything) {
+        if (const std::optional<JSValue> kept = read_kept(from, depth)) return *kept;
+      }
       return read_object(from, depth + 1, made_by_[is_disk ? disk : plain]);
   }
   return throw_text(context_, "unreadable bytes");
@@ -362,11 +366,8 @@ void PackedValues::note_loss(Loss::Kind kind, const Place& place, QuickjsExtras 
 }
 
 void PackedValues::note_sharing_and_extras(JSValueConst value, const Place& place) {
-  if (notes_->aliases.size() < aliases_max && quickjs_is_shared(value) != 0) {
-    const auto [first, is_new] =
-        shared_.try_emplace(JS_VALUE_GET_PTR(value), text_of(place, false));
-    if (!is_new) notes_->aliases.push_back({value, first->second, text_of(place, false)});
-  }
+  if (quickjs_is_shared(value) != 0 && !shared_.insert(JS_VALUE_GET_PTR(value)).second)
+    notes_->has_shared_object = true;
   const QuickjsExtras extra = quickjs_extras(context_, value);
   if (extra != QUICKJS_NO_EXTRAS) note_loss(Loss::extras, place, extra);
 }
@@ -465,6 +466,7 @@ bool PackedValues::write_object(JSValueConst value, const Place& place, std::str
   const auto constant = notes_ != nullptr ? constants_.number_of(value) : std::nullopt;
   if (constant && quickjs_kind(value) != QUICKJS_OBJECT) note_loss(Loss::identity, place);
   if (notes_ != nullptr && !constant) note_sharing_and_extras(value, place);
+  if (notes_ != nullptr && kept_ == Kept::everything && depth > 0) write_label(value, bytes);
   switch (quickjs_kind(value)) {
     case QUICKJS_ARRAY:
       add_kind(bytes, PackedKind::list);
@@ -521,14 +523,15 @@ bool PackedValues::write_fields(JSValueConst value, const Place& place, std::str
   if (quickjs_each_field(context_, value, visit, this) != 0)
     return refuse(place, "an object with getters, setters or symbol keys: use plain fields");
   const auto before = [](const Field& a, const Field& b) {
-    return a.name->place != b.name->place ? a.name->place < b.name->place
-                                          : a.name->packed < b.name->packed;
+    return is_saved_before(a.name, b.name);
   };
-  const auto first = fields_.begin() + static_cast<std::ptrdiff_t>(begin);
-  if (!std::is_sorted(first, fields_.end(), before)) {
-    std::sort(first, fields_.end(), before);
-    if (!place.name.empty()) note_loss(Loss::order, place);
-  }
+  const auto is_hidden = [](const Field& one) {
+    return one.name->text.starts_with(call_fields::prefix);
+  };
+  auto first = fields_.begin() + static_cast<std::ptrdiff_t>(begin);
+  if (kept_ != Kept::nothing)
+    first = std::stable_partition(first, fields_.end(), std::not_fn(is_hidden));
+  if (!std::is_sorted(first, fields_.end(), before)) std::sort(first, fields_.end(), before);
   const std::size_t end = fields_.size();
   add_kind(bytes, PackedKind::group);
   add_integer(bytes, end - begin + (constant ? 1 : 0));
@@ -545,6 +548,8 @@ bool PackedValues::write_fields(JSValueConst value, const Place& place, std::str
       return refuse(inside, "spelled in two ways: both are stored as \"" + field.name->packed +
                                 "\"; choose one");
     bytes.append(field.name->bytes);
+    const KeepScope scope(*this,
+                          kept_ == Kept::nothing || is_hidden(field) ? Kept::nothing : kept_);
     if (!write_value(field.value, inside, bytes, depth + 1)) return false;
   }
   fields_.resize(begin);
@@ -577,13 +582,15 @@ struct Writing {
   std::vector<std::size_t> begins;  // of the entries in them
 };
 
-// The entries at the end of `bytes`, by their keys. Returns whether their order has changed.
-bool sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
+// The entries are at the end of `bytes`.
+bool is_sorted(std::string_view bytes, const std::vector<std::size_t>& begins) {
+  return std::is_sorted(begins.begin(), begins.end(), [&](std::size_t a, std::size_t b) {
+    return key_before(bytes.substr(a), bytes.substr(b));
+  });
+}
+
+void sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
   const std::string_view all = bytes;
-  const auto before = [&](std::size_t a, std::size_t b) {
-    return key_before(all.substr(a), all.substr(b));
-  };
-  if (std::is_sorted(begins.begin(), begins.end(), before)) return false;
   std::vector<std::string_view> entries;
   entries.reserve(begins.size());
   for (std::size_t i = begins.size(), end = all.size(); i-- > 0; end = begins[i])
@@ -592,7 +599,6 @@ bool sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
   std::string sorted;
   for (const std::string_view entry : entries) sorted += entry;
   bytes.replace(begins.front(), sorted.size(), sorted);
-  return true;
 }
 
 }  // namespace
@@ -600,6 +606,7 @@ bool sort_entries(std::string& bytes, const std::vector<std::size_t>& begins) {
 bool PackedValues::write_entries(JSValueConst value, const Place& place, std::string& bytes,
                                  int depth, bool is_set) {
   const std::uint32_t count = quickjs_entries(value);
+  const std::size_t begin = bytes.size();
   add_kind(bytes, is_set ? PackedKind::set : PackedKind::map);
   add_integer(bytes, count);
   if (cache_ != nullptr) {
@@ -613,7 +620,12 @@ bool PackedValues::write_entries(JSValueConst value, const Place& place, std::st
     return in.values->write_entry(key, entry, *in.place, *in.bytes, in.depth, in.is_set) ? 0 : 1;
   };
   if (quickjs_each_entry(value, visit, &writing) != 0) return false;
-  if (sort_entries(bytes, writing.begins)) note_loss(Loss::order, place);
+  if (is_sorted(bytes, writing.begins)) return true;
+  if (kept_ == Kept::everything) {
+    bytes.replace(begin, writing.begins.front() - begin, ordered_header(is_set, count));
+  } else {
+    sort_entries(bytes, writing.begins);
+  }
   return true;
 }
 

@@ -3,18 +3,22 @@
 
 #include <quickjs.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 #include "core/base/packed.h"
 #include "core/script/interpreter/constants.h"
 #include "core/script/interpreter/interpreter_names.h"
 #include "core/script/interpreter/object_layouts.h"
+#include "core/script/interpreter/owned.h"
 
 namespace netsplit::script {
 
@@ -31,6 +35,11 @@ struct Place {
 
 // Orders the packed entries of a map or set by their keys.
 bool key_before(std::string_view a, std::string_view b);
+
+// Orders the fields of an object.
+inline bool is_saved_before(const FieldName* a, const FieldName* b) {
+  return a->place != b->place ? a->place < b->place : a->packed < b->packed;
+}
 
 class CollectionCache;
 
@@ -87,15 +96,9 @@ class PackedValues {
   bool write_group(JSValueConst object, const Place& place, std::string& bytes,
                    const HiddenFields& hidden = {});
 
-  // An object that stands in two places of a state.
-  struct Alias {
-    JSValueConst object;
-    std::string first;
-    std::string second;
-  };
   // A value that will not be the same when it is read again.
   struct Loss {
-    enum Kind : std::uint8_t { extras, order, identity, changed_constant, negative_zero };
+    enum Kind : std::uint8_t { extras, identity, changed_constant, negative_zero };
     Kind kind{};
     QuickjsExtras extra = QUICKJS_NO_EXTRAS;
     std::string path;
@@ -103,8 +106,8 @@ class PackedValues {
     friend bool operator==(const Loss&, const Loss&) = default;
   };
   struct StateNotes {
-    std::vector<Alias> aliases;  // the first few of each
-    std::vector<Loss> losses;
+    bool has_shared_object = false;
+    std::vector<Loss> losses;  // the first few
   };
   // Writes the state of one of the script's own roles, or one of its fields. Unlike a message, a
   // state keeps the identity of constants.
@@ -112,6 +115,28 @@ class PackedValues {
                    StateNotes& notes, const HiddenFields& hidden = {});
 
   Constants& constants() { return constants_; }
+
+  // What writing preserves that it normally does not. `everything` includes the order of Maps and
+  // Sets, and the shared objects of a state. packed_node_values.cpp implements this.
+  enum class Kept : std::uint8_t { nothing, order_of_keys, everything };
+  class KeepScope {
+   public:
+    KeepScope(PackedValues& values, Kept most)
+        : values_(values), outer_(std::exchange(values.kept_, std::min(values.kept_, most))) {}
+    ~KeepScope() { values_.kept_ = outer_; }
+    KeepScope(const KeepScope&) = delete;
+    KeepScope& operator=(const KeepScope&) = delete;
+
+   private:
+    PackedValues& values_;
+    Kept outer_;
+  };
+  void keep_everything() { kept_ = Kept::everything; }
+  // Call this before reading or writing another node's state. Its labels then begin at `first`.
+  void forget_labels(std::int64_t first = 0);
+  // These two describe what was read since then.
+  bool has_read_shared_object() const { return has_read_shared_object_; }
+  bool is_copy_of_constant(JSValueConst object) const;
 
   // A token, an epoch, a log index or a node: the same object for the same number, while it lives.
   JSValue number(PackedKind kind, std::int64_t number);
@@ -147,7 +172,11 @@ class PackedValues {
   JSValue read_value(ByteReader& from, int depth, bool is_disk);
   JSValue read_unfixed(ByteReader& from, int depth, bool is_disk);
   JSValue read_list(ByteReader& from, int depth);
-  JSValue read_entries(ByteReader& from, int depth, bool is_set);
+  JSValue read_entries(ByteReader& from, std::uint64_t count, int depth, bool is_set);
+  // Returns nothing, and consumes nothing, unless the group is one of those in call_fields.h.
+  std::optional<JSValue> read_kept(ByteReader& from, int depth);
+  void write_label(JSValueConst object, std::string& bytes);
+  static std::string ordered_header(bool is_set, std::uint32_t count);
   JSValue read_object(ByteReader& from, int depth, JSValueConst prototype);
   bool read_fields(ByteReader& from, int depth, JSValueConst object, std::uint64_t count);
 
@@ -183,8 +212,13 @@ class PackedValues {
   std::array<JSValue, 256> recent_numbers_;  // kept alive, since the next state has them too
   std::vector<Field> fields_;                // of the objects that are being written
   StateNotes* notes_ = nullptr;              // while a state is written
-  std::unordered_map<const void*, std::string> shared_;  // its objects with several references
+  std::unordered_set<const void*> shared_;   // its objects with several references
   CollectionCache* cache_ = nullptr;
+  Kept kept_ = Kept::nothing;
+  std::map<std::int64_t, Owned> objects_by_label_;  // a constant has a negative label
+  std::unordered_map<const void*, std::int64_t> written_labels_;
+  std::int64_t next_label_ = 0;
+  bool has_read_shared_object_ = false;
   std::string_view input_;  // the bytes that are being read
   JSAtom owner_;
   JSAtom entries_;

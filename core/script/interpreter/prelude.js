@@ -16,6 +16,7 @@
  * @property {(text: string) => void} note  warns at the script's line that is running
  * @property {(name: string) => void} simplification
  * @property {(line: string, stack: string | undefined) => void} print
+ * @property {() => boolean} isInHandler
  * @property {() => Frame & CallTables} frame  throws if no handler is running
  * @property {(value: unknown, name: string) => any} copy  a deep copy of serializable data
  * @property {(time: Duration) => number} microseconds  these five only in a script with async
@@ -86,8 +87,7 @@
   const wait = 'in an async handler, use await ctx.sleep("1s"); or set a timer with ' +
     'ctx.after("1s", "name")';
   for (const [name, text] of Object.entries({
-    Date: "Date is not deterministic: use ctx.clock() or ctx.wallClock()",
-    Promise: wait, setTimeout: wait, queueMicrotask: wait,
+    Promise: wait, queueMicrotask: wait,
     setInterval: 'in an async handler, use ctx.every("1s", async () => { … })',
     eval: "eval is not supported: write the code in the file",
     Function: "Function is not supported: write the function in the file",
@@ -464,11 +464,45 @@
   };
 
   /** @param {Context} ctx */
-  const add_calls = (ctx) => Object.defineProperties(ctx, {
-    call: { value: start_call.bind(null, ctx), writable: true },
-    reply: { value: reply.bind(null, ctx) },
-    uniqueId: { value: unique_id.bind(null, ctx) },
-  });
+  const add_calls = (ctx) => {
+    Object.defineProperties(ctx, {
+      call: { value: start_call.bind(null, ctx), writable: true },
+      reply: { value: reply.bind(null, ctx) },
+      uniqueId: { value: unique_id.bind(null, ctx) },
+    });
+    add_node_globals(ctx);
+  };
+
+  // --- The clock and the ids of Node.js ---------------------------------------------------------
+
+  /** @param {string} name */
+  const require_handler = (name) => {
+    if (!native.isInHandler()) say(`${name}() needs a node, so it can be used only in a handler`);
+  };
+
+  // The digits are a hash of a unique id, so that any part of a UUID looks random.
+  /** @param {Context} ctx */
+  const random_uuid = (ctx) => {
+    require_handler("crypto.randomUUID");
+    const id = unique_id(ctx);
+    const digits = [0, 1, 2].map((part) => hash([id, part]).toString(16).padStart(12, "0").slice(-12));
+    return digits.join("").replace(/(.{8})(.{4})(.{3})(.{3})(.{12}).*/, "$1-$2-4$3-8$4-$5");
+  };
+
+  /** @param {Context} ctx */
+  const add_node_globals = (ctx) => {
+    const no_dates = "Date objects are not supported: use the milliseconds of Date.now()";
+    const date = function () { say(no_dates, "Date"); };
+    for (const name of ["parse", "UTC"]) gone(date, name, no_dates);
+    date.now = () => {
+      require_handler("Date.now");
+      return Math.floor(ctx.wallClock() / 1000);
+    };
+    Object.defineProperties(globalThis, {
+      Date: { value: date },
+      crypto: { value: Object.setPrototypeOf({ randomUUID: () => random_uuid(ctx) }, guard("crypto")) },
+    });
+  };
 
   // --- The scenario, as its file has it ---------------------------------------------------------
   const { snake } = native;

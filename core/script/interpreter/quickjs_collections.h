@@ -31,9 +31,9 @@ void quickjs_remove_elements(JSContext* ctx, JSValueConst array, const uint32_t*
 int quickjs_move_last_elements(JSContext* ctx, JSValueConst array, const uint32_t* indexes,
                                size_t count);
 
-/* An entry of a Map or Set, with the keys of its neighbours or undefined. All are borrowed. */
+/* An entry of a Map or Set. Both values are borrowed. */
 typedef struct {
-  JSValueConst key, value, previous, next;
+  JSValueConst key, value;
 } QuickjsEntry;
 int quickjs_find_entry(JSContext* ctx, JSValueConst map, JSValueConst key, QuickjsEntry* entry);
 void quickjs_remove_entry(JSContext* ctx, JSValueConst map, JSValueConst key);

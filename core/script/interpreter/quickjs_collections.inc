@@ -166,16 +166,9 @@ static JSMapRecord* record_of(JSContext* ctx, JSValueConst map, JSValueConst key
 }
 
 int quickjs_find_entry(JSContext* ctx, JSValueConst map, JSValueConst key, QuickjsEntry* entry) {
-  const JSObject* p = JS_VALUE_GET_OBJ(map);
-  JSMapRecord* record = record_of(ctx, map, key);
-  if (!record) return FALSE;
-  const JSMapRecord* next = record_after(p, record);
-  *entry = (QuickjsEntry){record->key, record->value, JS_UNDEFINED, JS_UNDEFINED};
-  if (next) entry->next = next->key;
-  for (struct list_head* link = record->link.prev;
-       link != &p->u.map_state->records && JS_IsUndefined(entry->previous); link = link->prev)
-    entry->previous = list_entry(link, JSMapRecord, link)->key; /* undefined if it is deleted */
-  return TRUE;
+  const JSMapRecord* record = record_of(ctx, map, key);
+  if (record) *entry = (QuickjsEntry){record->key, record->value};
+  return record != NULL;
 }
 
 void quickjs_remove_entry(JSContext* ctx, JSValueConst map, JSValueConst key) {

@@ -5,6 +5,8 @@
 #include <malloc.h>
 #endif
 
+#include "core/script/interpreter/quickjs_watch.h"
+
 static _Thread_local int has_unsupported_power;
 
 int quickjs_take_unsupported_power(void) {
@@ -30,6 +32,7 @@ static double power(double base, double exponent) {
   return exponent < 0 ? 1 / product : product;
 }
 
+typedef struct JSObject JSObject;
 static int calls_are_too_deep(JSRuntime* rt);
 static void count_elements(JSContext* ctx, uint32_t count);
 static JSClassCall counted_call;
@@ -38,6 +41,13 @@ static void note_rank_read(JSContext* ctx, JSValueConst value);
 static void note_equality_test(JSContext* ctx, JSValueConst a, JSValueConst b);
 static void unwrap_ordered_ranks(JSContext* ctx, JSValue* operands);
 static int are_identical(JSContext* ctx, JSValueConst a, JSValueConst b);
+static inline void watch_read(JSContext* ctx, JSObject* p, JSAtom name, JSValueConst value);
+static inline void watch_write(JSContext* ctx, JSValueConst object);
+static inline void watch_call(JSContext* ctx, JSValueConst function, int count, JSValue* given);
+static void watch_keys(JSContext* ctx, JSObject* p);
+static void watch_comparison(JSContext* ctx, JSValueConst a, JSValueConst b);
+static void watch_built_in(JSContext* ctx, const JSObject* function, JSValueConst self,
+                           JSValueConst first);
 
 #define CONFIG_STACK_CHECK /* also in wasm */
 #define pow power
@@ -151,6 +161,7 @@ static JSValue counted_call(JSContext* ctx, JSValueConst function, JSValueConst 
   }
   if (count > 0 && is_collection(given[0])) compare_with_constant_keys(ctx, self, given[0]);
   note_map_method(JS_VALUE_GET_OBJ(function), self, count > 0 ? given : NULL);
+  watch_built_in(ctx, JS_VALUE_GET_OBJ(function), self, count > 0 ? given[0] : JS_UNDEFINED);
   const uint32_t elements = elements_of(self);
   if (elements >= 8 && goes_through(JS_VALUE_GET_OBJ(function))) {
     count_elements(ctx, elements);
@@ -266,6 +277,7 @@ static BOOL seem_equal(JSContext* ctx, JSValueConst a, JSValueConst b, int* budg
 }
 
 static int are_identical(JSContext* ctx, JSValueConst a, JSValueConst b) {
+  watch_comparison(ctx, a, b);
   if (JS_VALUE_GET_PTR(quickjs_identity(a)) == JS_VALUE_GET_PTR(quickjs_identity(b))) return TRUE;
   int budget = 32;
   if (ctx->on_equal_contents && seem_equal(ctx, a, b, &budget)) ctx->on_equal_contents(ctx, a, b);
@@ -545,3 +557,4 @@ int quickjs_count_steps(JSContext* ctx, size_t steps) {
 }
 
 #include "core/script/interpreter/quickjs_collections.inc"
+#include "core/script/interpreter/quickjs_watch.inc"

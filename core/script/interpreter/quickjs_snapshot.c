@@ -160,18 +160,12 @@ static JSStackFrame* awaiting_frame(JSStackFrame* frame) {
   return state ? &state->frame : NULL;
 }
 
-static BOOL atom_ends_with(JSContext* ctx, JSAtom atom, const char* suffix) {
-  char buffer[1024];
-  const char* text = JS_AtomGetStr(ctx, buffer, sizeof buffer, atom);
-  return has_suffix(text, suffix);
-}
-
-int quickjs_calling_line(JSContext* ctx, const char* file, int* column) {
+int quickjs_calling_line(JSContext* ctx, int* column) {
   JSStackFrame* frame = running_frame(ctx->rt);
   BOOL is_running = TRUE;
   for (int depth = 0; frame && depth < QUICKJS_CALLS_MAX; depth++) {
     JSFunctionBytecode* code = frame_code(frame);
-    if (code && code->has_debug && atom_ends_with(ctx, code->debug.filename, file))
+    if (is_script_code(ctx, code))
       return find_line_num(ctx, code, frame_offset(frame) - 1, column);
     is_running = is_running && calling_frame(frame);
     frame = is_running ? calling_frame(frame) : awaiting_frame(frame);

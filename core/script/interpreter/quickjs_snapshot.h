@@ -41,9 +41,9 @@ JSValue quickjs_restore(JSContext* ctx, const QuickjsHeap* heap, JSValueConst sn
 void quickjs_discard_jobs(JSContext* ctx);
 int quickjs_is_async_function(JSValueConst value);
 
-/* Returns the line of the innermost call in a file whose name ends with `file`, or 0. The search
-   follows the stack, and then the async functions that await it. */
-int quickjs_calling_line(JSContext* ctx, const char* file, int* column);
+/* Returns the line of the innermost call in the script's own code (quickjs_watch.h), or 0. The
+   search follows the stack, and then the async functions that await it. */
+int quickjs_calling_line(JSContext* ctx, int* column);
 
 #ifdef __cplusplus
 }

@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <functional>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -18,24 +17,11 @@ namespace netsplit::script {
 // The names that the script gives to a field somewhere, in an object literal or an assignment.
 std::set<std::string, std::less<>> written_fields(const SourceText& source);
 
-// The names of the fields that the script changes in place, as in `round.votes++`.
-std::set<std::string, std::less<>> changed_fields(const SourceText& source);
-
-// Whether the function, or a part of `source` that it names, may compute a sentence.
-bool may_return_text(const SourceText& function, const SourceText& source);
-
 // The offsets of the comparisons between a field and a node as `world` shows it. They never match.
 std::vector<std::size_t> comparisons_with_seen_nodes(const SourceText& source);
 
 // Whether the script sets a timer of this name, or a timer whose name it computes.
 bool may_set_timer(const SourceText& source, std::string_view name);
-
-// Whether the script calls a method such as push() on a field of this name.
-bool is_changed_by_method(const SourceText& source, std::string_view field);
-
-// The fields whose order of keys seems to matter, as in `this.recent.keys().next()`, each with the
-// offset of such a use.
-std::map<std::string, std::size_t, std::less<>> uses_of_order(const SourceText& source);
 
 // The offset of a division by a field of this name, or of Object.is() with that field.
 std::optional<std::size_t> use_of_zero_sign(const SourceText& source, std::string_view field);

@@ -12,6 +12,9 @@ SourceText::SourceText(std::string source) : source_(std::move(source)) {
     // Methods and fields may be named async or await.
     if (tokens_.is_keyword(i, "async") || tokens_.is_keyword(i, "await"))
       has_async_ = has_async_ || !tokens_.is(i + 1, {"(", "=", ";", ","});
+    // The callback of a timer is saved like an async handler.
+    if (tokens_.is_keyword(i, "setTimeout") && !tokens_.is(tokens_.partner(i + 1) + 1, {"{"}))
+      has_async_ = has_async_ || !declares("setTimeout");
     const bool is_export_from =
         tokens_[i].depth == 0 && tokens_.is_keyword(i, "from") && tokens_.is_text(i + 1);
     has_import_ = has_import_ || tokens_.is_keyword(i, "import") || is_export_from;
@@ -117,6 +120,11 @@ std::vector<std::string_view> SourceText::declared() const {
   return names;
 }
 
+bool SourceText::declares(std::string_view name) const {
+  const std::vector<std::string_view> names = declared();
+  return std::find(names.begin(), names.end(), name) != names.end();
+}
+
 bool SourceText::has_text(std::string_view text) const {
   return std::any_of(tokens_.begin(), tokens_.end(), [&](const SourceToken& token) {
     const bool in_views = token.begin >= views_.first && token.begin < views_.second;
@@ -166,6 +174,20 @@ std::size_t SourceText::offset_of(std::int32_t line, std::int32_t column) const 
     } while (at < source_.size() && (static_cast<unsigned char>(source_[at]) & 0xc0) == 0x80);
   }
   return at;
+}
+
+std::size_t SourceText::call_at(std::size_t offset) const {
+  const auto token = std::partition_point(
+      tokens_.begin(), tokens_.end(), [&](const SourceToken& one) { return one.begin < offset; });
+  TokenIndex i = token - tokens_.begin();
+  if (!tokens_.is(i, {"return"})) return offset;
+  for (++i; i < tokens_.size() && !tokens_.is(i, {";", "}"}); i = tokens_.partner(i) + 1) {
+    // A word after a call begins the next statement, even without a semicolon.
+    const TokenIndex next = tokens_.partner(i) + 1;
+    if (tokens_.is(i, {"("}) && (tokens_.is(next, {";", "}"}) || tokens_.is_word(next)))
+      return tokens_[i].begin;
+  }
+  return offset;
 }
 
 std::string_view SourceText::expression_before(std::size_t offset) const {

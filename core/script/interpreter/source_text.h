@@ -37,6 +37,7 @@ class SourceText {
   std::vector<std::string_view> classes() const;
   // Names that are declared outside of all functions and classes.
   std::vector<std::string_view> declared() const;
+  bool declares(std::string_view name) const;
   // Whether a string outside the views has this text.
   bool has_text(std::string_view text) const;
 
@@ -47,6 +48,9 @@ class SourceText {
   Fault fault_at_member(std::string_view of_class, std::string_view member, std::string text) const;
   // The byte at a place as QuickJS tells it: at a call's parenthesis, or at the dot before a name.
   std::size_t offset_of(std::int32_t line, std::int32_t column) const;
+  // QuickJS places a call whose result is returned at its `return`. This gives the parenthesis of
+  // such a call, and leaves any other offset as it is.
+  std::size_t call_at(std::size_t offset) const;
   // What is written there, back to where it begins: "this.grnt".
   std::string_view expression_before(std::size_t offset) const;
   // Where the word stands that is meant there, or else the name before or behind that sign.

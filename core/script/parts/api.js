@@ -37,6 +37,7 @@ const idempotent_requester = (link) => (message, fields, options) => {
 
 export class Api extends Part {
   static shape = "server";
+  static reductions = { reads: ["Get"] };
   static options = {
     keyLifetime: null, processing: 0, errors: false, declines: false, reorders: true,
     duplicates: true, webhookAttempts: Infinity,

@@ -6,6 +6,7 @@ const unusable = checked.warnOnly("The cache fails if the key exists");
 
 export class Cache extends Part {
   static shape = "storage";
+  static reductions = { reads: ["Get"] };
   static crashes = true;
   static options = { entries: {}, capacity: Infinity, eviction: "any" };
   static choices = { eviction: ["any", "expiring", "none"] };

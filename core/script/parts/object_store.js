@@ -26,6 +26,7 @@ const with_preconditions = ({ ifMatch = null, ifNoneMatch = null, ...options } =
 
 export class ObjectStore extends Part {
   static shape = "storage";
+  static reductions = { reads: ["Get"] };
   static options = { objects: {}, errors: false };
   static choices = { errors: [false, true] };
 

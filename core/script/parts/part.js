@@ -17,6 +17,14 @@ export class Part {
   /** @type {string[]} The options that are durations which the default faults must outlast. */
   static timeouts = [];
 
+  // What the model checker may assume, unless a script has written one of the part's methods.
+  //   reads               these requests change nothing, unless they have one of `lockingFields`
+  //   transactionCounter  this field of the disk counts ids, of which only the equality matters
+  //   openTransactions    the order of this list has no effect while no handler waits
+  //   assignsInstances    the part does not treat the instances of a service alike
+  /** @type {Record<string, unknown>} */
+  static reductions = {};
+
   // The nodes that design() adds beside the part, by the suffix of their names.
   /** @returns {Record<string, Function>} */
   static companions() { return {}; }

@@ -16,6 +16,10 @@ const id_or_conditions = (where) =>
 
 export class TableStore extends Part {
   static shape = "storage";
+  static reductions = {
+    reads: ["Get", "Select"], lockingFields: ["tx", "forUpdate"],
+    transactionCounter: "_transactions", openTransactions: "_open",
+  };
 
   /** @type {{ tables: Tables, [more: string]: any }} */
   disk = {

@@ -18,6 +18,7 @@ const kafka = checked.warnOnly("Kafka would reject this");
 
 export class Topic extends Part {
   static shape = "storage";
+  static reductions = { assignsInstances: true };
   static options = { partitions: 1, autoCommit: "after", session: "45s", splits: false };
   static choices = { autoCommit: ["after", "before", "off"] };
   static timeouts = ["session"];

@@ -48,6 +48,7 @@ bool is_valid(const Declaration& all) {
          std::is_partitioned(all.meters.begin(), all.meters.end(), is_meter) &&
          each_is(all.links,
                  [&](const auto& link) { return is_role(link.one) && is_role(link.other); }) &&
+         (all.design.parts.empty() || all.design.classes.size() == all.roles.size()) &&
          each_is(all.design.parts, [&](const auto& part) { return is_role(part.role); }) &&
          (all.scenario.empty() || Json::accept(all.scenario));
 }
@@ -132,7 +133,7 @@ class Screen final : public Surroundings {
   Condition condition(NodeId id) override {
     return judges() && is_node(id) ? engine_.condition(id) : Condition::absent;
   }
-  bool is_model_state() override { return judges() && engine_.is_model_state(); }
+  bool is_model_state() override { return knows_nodes() && engine_.is_model_state(); }
   Time now_us() override { return judges() ? engine_.now_us() : 0; }
   std::vector<OperationRecord> history() override {
     return judges() ? engine_.history() : std::vector<OperationRecord>();
@@ -191,8 +192,8 @@ class UntrustedInterpreter final : public Interpreter {
     Verdict verdict = inner_->judge(screen(around, Caller::property), property);
     const auto is_node = [&](NodeId id) { return id.value >= 0 && id.value < around.node_count(); };
     const auto is_event = [](EventIndex event) { return event >= 0; };
-    const bool valid =
-        valid_ && each_is(verdict.nodes, is_node) && each_is(verdict.events, is_event);
+    const bool valid = valid_ && verdict.error.kind <= ScriptError::Kind::in_property &&
+                       each_is(verdict.nodes, is_node) && each_is(verdict.events, is_event);
     return valid ? verdict : faulty(invalid_data);
   }
   Measure read_meter(Surroundings&& around, std::size_t meter) override {

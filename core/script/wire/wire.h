@@ -43,7 +43,10 @@ auto members(Value& v) {
   } else if constexpr (std::is_same_v<T, Parameters>) {
     return std::tie(v.values);
   } else if constexpr (std::is_same_v<T, Verdict>) {
-    return std::tie(v.holds, v.why, v.nodes, v.events, v.measured, v.decided, v.why_source);
+    return std::tie(v.holds, v.why, v.nodes, v.events, v.measured, v.decided, v.why_source,
+                    v.error);
+  } else if constexpr (std::is_same_v<T, ScriptError>) {
+    return std::tie(v.kind, v.line, v.column);
   } else if constexpr (std::is_same_v<T, Fact>) {
     return std::tie(v.name, v.key, v.value, v.node);
   } else if constexpr (std::is_same_v<T, EstablishedFact>) {

@@ -1,0 +1,52 @@
+// The data on which a model check has evaluated each property, for the audit of its proof. The
+// reductions preserve only what a property reads, so each property has its own set.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <mutex>
+#include <set>
+#include <span>
+#include <unordered_map>
+#include <unordered_set>
+#include <vector>
+
+#include "core/check/checked_protocol.h"
+
+namespace netsplit::check {
+
+class ReachedData {
+ public:
+  // The protocol must outlive this.
+  explicit ReachedData(const CheckedProtocol& protocol);
+
+  // Any thread may call this. Requires: the property has just judged the moment.
+  void add(std::size_t property, const Moment& moment);
+  void clear();
+
+  std::uint64_t hash_of_node(const void* state) const;
+  // Whether the check has seen a state that the property cannot tell from this world. `nodes` has
+  // hash_of_node() of each node. Requires: the check has ended.
+  bool contains(std::size_t property, std::span<const std::uint64_t> nodes,
+                const WorldBase& world) const;
+
+  // The messages in flight and the conditions of nodes are not compared: a model decides a
+  // message's fate when it is sent, and begins a pause only when a handler is due.
+  struct Read {
+    std::uint64_t nodes = 0;  // a bit for each
+    bool operations = false;
+    bool facts = false;
+    friend auto operator<=>(const Read&, const Read&) = default;
+  };
+
+ private:
+  const CheckedProtocol& protocol_;
+  // Most states repeat the nodes of a recent state, and are recognized without the lock.
+  std::vector<std::atomic<std::uint64_t>> recent_;
+  std::mutex guard_;
+  std::unordered_map<std::uint64_t, std::uint64_t> data_by_state_;
+  std::vector<std::set<Read>> reads_;  // by property
+  std::unordered_set<std::uint64_t> seen_;
+};
+
+}  // namespace netsplit::check

@@ -1,0 +1,70 @@
+# Verdicts and warnings follow from what a design does, and not from how it is spelt.   observed_test.sh PROGRAM
+netsplit=$1
+# shellcheck source=tests/cli/prelude.sh
+. "$(dirname "$0")/prelude.sh"
+cp "$(dirname "$0")"/../designs/verdicts/*.js "$work"
+cd "$work" || exit 1
+
+has_no_warning() { ! grep -q warning err || fail "$1 draws no warning"; }
+# edited STATUS FILE SED_SCRIPT [RUNS]
+edited() {
+  sed "$3" "$2" >edited.js
+  ! cmp -s "$2" edited.js || fail "the edit $3 changes $2"
+  expect "$1" verify edited.js --runs "${4:-100}"
+}
+
+# Each of these fails in Node.js, and the verdict names the line.
+for row in 'key-order 5: this depends on the order' 'set-order 4: this depends on the order of Shop.disk.seen' \
+  'shared-object 12: Shop.byId[…] and Shop.waiting[…] are one object'; do
+  expect 3 verify "${row%% *}.js" --runs 100
+  prints "not tested: in Node.js, a run violates"
+  prints "line ${row#* }"
+  expect 0 run "${row%% *}.js" --quiet
+  notes "warning: line $(echo "$row" | grep -oE '[0-9]+' | head -1),"
+done
+edited 0 key-order.js 's/Object.entries(cart)/&.sort()/'
+prints "✓ no_deadlock"
+has_no_warning "a sorted loop"
+edited 0 shared-object.js 's/waiting.push(entry)/waiting.push({ ...entry })/'
+prints "✓ not_waiting"
+has_no_warning "a copy"
+# The emails leave in another order, which harms nobody.
+edited 0 set-order.js 's/const ids = .*send(id);/if (seen.size === 3) for (const to of seen) await ctx.parts.email.send(to);/'
+prints "✓ once"
+has_no_warning "a loop that sends to each key"
+# Only a run with a fault uses the order.
+edited 3 set-order.js 's/const ids = .*send(id);/await ctx.parts.email.send(id).catch(() => id === "b" \&\& seen.delete([...seen][0]));/'
+prints "in Node.js, a run violates once; line 4"
+
+# A predicate in the place of a property, however it is written.
+expect 0 verify false-predicate.js --runs 10
+notes "the property renamed returns false or nothing"
+edited 0 false-predicate.js 's/^export const eventually.*/const has = (db) => db.rows("users").length > 5;\nexport const eventually = { renamed: (w) => has(w.parts.db) };/' 10
+notes "the property renamed returns false or nothing"
+edited 0 false-predicate.js 's/^export const eventually.*/const why = (db) => db.rows("users").length > 5 \&\& db.row("users", 1).name;\nexport const eventually = { renamed: (w) => why(w.parts.db) };/' 10
+has_no_warning "a helper that can describe a violation"
+
+# The calls that never ran, through any variable.
+expect 0 verify returned-call.js --runs 100
+! grep -q "Not exercised" out || fail "a returned call has run"
+expect 0 verify renamed-handle.js --runs 100
+prints "Not exercised  stripe.refund (line 6)"
+edited 0 renamed-handle.js 's/if (order > 99).*/const payments = { refund: async () => {} }; await payments.refund();/'
+! grep -q "Not exercised" out || fail "a method of another object has run"
+
+expect 0 verify timer-named-timeout.js --runs 100
+prints "a fault that outlasts the 10min expiry in shop"
+expect 0 verify milliseconds.js --runs 100
+prints "✓ once"
+edited 1 milliseconds.js 's/60_000/500/'
+prints "✗ once"
+
+# A word costs no proof. What does cost one is named with its line.
+expect 0 verify column-named-until.js --runs 600
+prints "✓ stock"
+edited 0 column-named-until.js 's/^    const { db } = ctx.parts;/& await ctx.until(() => true);/' 200
+prints "because line 4 waits for a condition"
+edited 0 column-named-until.js 's/^    const { db } = ctx.parts;/& n += ctx.self["na" + "me"].length;/' 100
+prints "because line 4 tells the instances of a service apart"
+
+exit "$((failures > 0))"
