@@ -17,7 +17,7 @@ for command in run check "sweep --count 10"; do
   expect 1 $command "$scripts/silent-typos.js" --strict
 done
 expect 0 run "$scripts/silent-alias.js"
-notes "line 6, column 3: Leader.rounds[…] and Leader.current are one object"
+notes "line 7, column 30: Leader.rounds[…] and Leader.current are one object"
 expect 0 run "$scripts/eventually-false.js"
 notes "line 3, column 39: the property finished returns false"
 expect 0 run "$scripts/message-field-hidden.js"
@@ -51,6 +51,7 @@ strictly 1 'this.done = message.hint > 0;'
 strictly 1 'Object.assign(this.last, { n: 2 });'
 strictly 1 'this.last["n"] += 2;'
 strictly 1 '' 'export const eventually = { done: (w) => w.all(Server).find((s) => s.done) };'
+strictly 0 '' 'const why = (s) => s.done && "Done."; export const eventually = { calm: (w) => w.all(Server).map(why).find(Boolean) };'
 strictly 1 '' 'export const always = { some: (w) => w.all(Server).filter((s) => s.done).length };'
 strictly 1 '' 'export const always = { some: { holds: (w) => w.all(Server).filter((s) => s.done) } };'
 strictly 1 '' 'export const always = { some: { *holds() { return false; } } };'

@@ -159,7 +159,7 @@ void Accesses::handle(const QuickjsAccess& access) {
 // The script's own functions are observed themselves, so passing a node to one reveals nothing.
 void Accesses::handle_call(const QuickjsAccess& call) {
   JSContext* context = machine_.context();
-  if (on_call_) on_call_(call.object, quickjs_script_instruction(context));
+  if (on_call_) on_call_(call, quickjs_script_instruction(context));
   if (is_model_check_ && quickjs_is_script_function(context, call.object) == 0) {
     for (int i = 0; i < call.count; ++i) note_nodes_in(call.values[i], argument_depth_max);
     if (call.count > 0 && is_database(call.values[0])) note(Precondition::no_transaction_id_read);

@@ -53,7 +53,7 @@ class Accesses {
   std::int64_t offset();
 
   // Calls `evaluate`, and reports each call that the script's own code makes meanwhile.
-  using OnCall = std::function<void(JSValueConst function, const void* instruction)>;
+  using OnCall = std::function<void(const QuickjsAccess& call, const void* instruction)>;
   void trace_calls(const std::function<void()>& evaluate, OnCall on_call);
 
  private:

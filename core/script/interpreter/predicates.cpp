@@ -39,8 +39,8 @@ struct ResultTest {
     }
     const std::string_view method = name != nullptr ? std::string_view(name->text) : "";
     if (method == "concat") return true;  // a template string
-    const bool is_test =
-        method == "some" || method == "every" || method == "includes" || method == "has";
+    const bool is_test = method == "some" || method == "find" || method == "every" ||
+                         method == "includes" || method == "has";
     return counts_calls && !is_test && !known_calls.contains(result.instruction);
   }
 
@@ -66,13 +66,20 @@ bool may_describe_violation(Machine& machine, JSValueConst property, JSValueCons
   ResultTest test{machine};
   if (quickjs_is_script_function(context, property) == 0 || test.accepts(property)) return true;
 
-  // A built-in function such as find() returns undefined in one state and a text in another.
+  // A built-in function such as at() returns undefined in one state, and in another state a text
+  // that a callback has made.
   const bool has_fixed_type = JS_IsBool(result) || JS_IsNumber(result);
+  std::set<const void*> traced;
   std::vector<Owned> helpers;
-  machine.accesses.trace_calls(evaluate, [&](JSValueConst function, const void* instruction) {
+  const auto add_helper = [&](JSValueConst function) {
     const bool is_helper = quickjs_is_script_function(context, function) != 0;
-    if ((is_helper || has_fixed_type) && test.known_calls.insert(instruction).second && is_helper)
-      helpers.push_back(machine.own(JS_DupValue(context, function)));
+    if (is_helper) helpers.push_back(machine.own(JS_DupValue(context, function)));
+    return is_helper;
+  };
+  machine.accesses.trace_calls(evaluate, [&](const QuickjsAccess& call, const void* instruction) {
+    if (!traced.insert(instruction).second) return;
+    if (add_helper(call.object) || has_fixed_type) test.known_calls.insert(instruction);
+    for (int i = 0; !has_fixed_type && i < call.count; ++i) add_helper(call.values[i]);
   });
   test.counts_calls = true;
   return test.accepts(property) ||
