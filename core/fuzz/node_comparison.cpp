@@ -13,6 +13,13 @@ namespace {
 
 constexpr std::uint64_t compared_steps_max = 2'000;
 
+bool has_random_links(const Setup& setup) {
+  const auto is_random = [](const auto& one) {
+    return one.link.latency.spread_us > 0 || one.link.loss_ppm > 0 || one.link.duplicate_ppm > 0;
+  };
+  return is_random(setup.network) || std::any_of(setup.links.begin(), setup.links.end(), is_random);
+}
+
 class RecordedRun final : public Probe {
  public:
   struct Step {
@@ -29,9 +36,9 @@ class RecordedRun final : public Probe {
            !control.should_stop_at(run.steps()) && run.step_unrecorded()) {
       if (records_steps) steps.push_back(current_step());
     }
-    outcome = current_step().data;
     for (const PropertyState& state : run.properties())
-      outcome = mix64(outcome + static_cast<std::uint64_t>(state.standing));
+      verdicts = mix64(verdicts + static_cast<std::uint64_t>(state.standing));
+    outcome = current_step().data + verdicts;
   }
 
   void observe(NodeId, const Observation& seen) override {
@@ -44,6 +51,7 @@ class RecordedRun final : public Probe {
     printed_ += hasher.digest();
   }
 
+  std::uint64_t verdicts = 0;
   std::uint64_t outcome = 0;
   std::vector<Step> steps;
   std::map<std::size_t, std::set<NodeWarning>> uses;  // by step
@@ -92,17 +100,21 @@ NodeComparison compare_with_node(const Setup& setup, const check::MakeSession& m
   };
   const RecordedRun first = record(*node_start.value(), false);
   NodeComparison comparison{false, {}, first.constants};
-  if (first.uses.empty() || first.outcome == record(*usual_start.value(), false).outcome)
-    return comparison;
+  if (first.uses.empty()) return comparison;
+  comparison.causes = first.uses.begin()->second;
+  if (first.outcome == record(*usual_start.value(), false).outcome) return comparison;
 
   const RecordedRun node = record(*node_start.value(), true);
   const RecordedRun usual = record(*usual_start.value(), true);
   const auto [one, other] =
       std::mismatch(node.steps.begin(), node.steps.end(), usual.steps.begin(), usual.steps.end());
-  // Such messages draw other latencies, so the runs may go apart as two runs of one script do.
+  // Such messages draw other latencies or fates, and their ties are broken differently. The runs
+  // may then go apart as two runs of one script do.
   const bool are_sends_swapped = one != node.steps.end() && other != usual.steps.end() &&
                                  one->data == other->data && one->messages == other->messages;
-  comparison.has_other_outcome = !are_sends_swapped && !control.should_stop();
+  const bool has_other_verdict = node.verdicts != usual.verdicts && !has_random_links(setup);
+  comparison.has_other_outcome =
+      (!are_sends_swapped || has_other_verdict) && !control.should_stop();
 
   std::size_t apart = std::min(node.steps.size(), usual.steps.size());
   while (apart > 0 && (node.steps[apart - 1].data != usual.steps[apart - 1].data ||

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <tuple>
 
 #include "core/explorer/search_control.h"
 #include "core/sweep/sweep.h"
@@ -14,14 +15,17 @@ namespace netsplit::fuzz {
 struct NodeWarning {
   std::int64_t offset = 0;  // in the source
   std::string text;
-  friend auto operator<=>(const NodeWarning&, const NodeWarning&) = default;
+  friend bool operator<(const NodeWarning& a, const NodeWarning& b) {
+    return std::tie(a.offset, a.text) < std::tie(b.offset, b.text);
+  }
 };
 
 struct NodeComparison {
   // The verdicts, the final data or the printed lines differ. The order of a part's lists does not
-  // count, and neither does a run that only sends the messages of one step in another order.
+  // count, and neither does a run that only draws other latencies for the messages of one step.
   bool has_other_outcome = false;
-  // The latest uses of an order or a shared object before the runs went apart.
+  // The latest uses of an order or a shared object before the runs went apart; if they did not,
+  // the first uses.
   std::set<NodeWarning> causes;
   std::set<NodeWarning> changed_constants;
 

@@ -44,6 +44,9 @@ void ScriptCoverage::add(NodeId node, const Observation& observation) {
     case Observed::saving_may_matter:
       saving_may_matter = true;
       break;
+    case Observed::saving_mattered:
+      saving_mattered.insert(observation.value);
+      break;
     case Observed::handler_ran:
       handlers.insert(observation.number);
       break;
@@ -73,6 +76,7 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
     raise_to(longest_timers_us[timer], length_us);
   insert_all(handlers, other.handlers);
   insert_all(other_calls, other.other_calls);
+  insert_all(saving_mattered, other.saving_mattered);
   raise_to(saving_may_matter, other.saving_may_matter);
   insert_all(wall_clock_readers, other.wall_clock_readers);
   insert_all(successful_clients, other.successful_clients);

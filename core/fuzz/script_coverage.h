@@ -38,6 +38,7 @@ struct ScriptCoverage {
   std::set<std::int64_t> handlers;
   std::set<std::int64_t> other_calls;  // the offsets of those that ran, but did not call a part
   bool saving_may_matter = false;
+  std::set<std::int64_t> saving_mattered;  // the offsets, with the semantics of Node.js
   std::map<std::pair<NodeId, std::int64_t>, Time> longest_timers_us;  // by node and kind
   std::set<NodeId> wall_clock_readers;
   std::set<NodeId> successful_clients;

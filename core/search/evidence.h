@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <tuple>
 
 #include "core/explain/explanation.h"
 #include "core/faults/fault_rules.h"
@@ -40,6 +41,11 @@ struct Proof {
   bool is_complete() const {
     return is_exact && reaches_model_limit && unexplored == 0 && until_us == never_us &&
            !assumes_partial_synchrony && !has_one_workload;
+  }
+  // Orders the proofs of one property.
+  auto strength() const {
+    return std::tuple(is_complete(), is_exact && faults > 0, faults, reaches_model_limit,
+                      !assumes_partial_synchrony, until_us, !assumes_exact_latencies);
   }
 };
 

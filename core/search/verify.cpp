@@ -49,8 +49,6 @@ constexpr std::uint64_t script_step_work = 5;
 // Even after a proof, this many runs show which handlers never run.
 constexpr std::uint64_t runs_min = 200;
 constexpr std::uint64_t checker_turn_work = 250;
-// The search with the semantics of Node.js gets this part of the time, if it is needed.
-constexpr std::int64_t node_time_divisor = 10;
 constexpr std::int64_t memory_shares = 3;  // the fuzzer and the two model checkers
 
 bool is_listed(const std::vector<std::string>& names, std::string_view name) {
@@ -132,6 +130,7 @@ class Verifier {
     single_faults_.emplace(random_->initial(), findings_.all_rules().front(), random_->activity(),
                            random_->judge(), control_);
     exclude_decided();
+    plan_node_stage();
     while (const std::optional<Turn> turn = next_turn(timed, untimed)) {
       switch (*turn) {
         case Turn::random:
@@ -152,10 +151,9 @@ class Verifier {
         }
       }
       exclude_decided();
-      reserve_time_for_node();
+      plan_node_stage();
     }
     conclude();
-    if (saving_may_matter_) verify_as_in_node(scenario_, request_, node_control(), report_);
     return std::move(report_);
   }
 
@@ -384,24 +382,16 @@ class Verifier {
         [](const VerifiedProperty& one) { return one.name == "no_fault" && one.counterexample; });
   }
 
-  void reserve_time_for_node() {
-    if (saving_may_matter_ || !is_script() || has_node_semantics(*scenario_.setup.code.text))
-      return;
-    saving_may_matter_ = random_->initial().protocol().design->has_shared_initial_state ||
-                         random_->tally().coverage.saving_may_matter ||
-                         single_faults_->tally().coverage.saving_may_matter ||
-                         timed_probe_.coverage().saving_may_matter ||
-                         untimed_probe_.coverage().saving_may_matter;
-    if (!saving_may_matter_ || !control_.deadline_ms) return;
-    node_ms_ = *control_.deadline_ms / node_time_divisor;
-    *control_.deadline_ms -= node_ms_;
-  }
-
-  SearchControl node_control() const {
-    SearchControl control = control_;
-    control.bytes_max *= memory_shares;
-    if (control.deadline_ms) control.deadline_ms = control.elapsed_ms() + node_ms_;
-    return control;
+  void plan_node_stage() {
+    if (node_stage_ || !is_script() || has_node_semantics(*scenario_.setup.code.text)) return;
+    const bool is_needed = random_->initial().protocol().design->has_shared_initial_state ||
+                           random_->tally().coverage.saving_may_matter ||
+                           single_faults_->tally().coverage.saving_may_matter ||
+                           timed_probe_.coverage().saving_may_matter ||
+                           untimed_probe_.coverage().saving_may_matter;
+    if (!is_needed) return;
+    node_stage_.emplace(findings_, request_, control_);
+    if (control_.deadline_ms) *control_.deadline_ms -= node_stage_->time_ms();
   }
 
   void conclude() {
@@ -444,6 +434,8 @@ class Verifier {
         property.obstacle = why_vacuous(exercised, property.place);
       }
     }
+    report_.saving_mattered = coverage.saving_mattered;
+    if (node_stage_) node_stage_->run(report_);
     std::erase_if(report_.properties,
                   [&](const VerifiedProperty& one) { return !is_reported(one); });
   }
@@ -453,14 +445,13 @@ class Verifier {
   SearchControl control_;  // with the memory budget of one search
   const OnVerifyProgress& on_progress_;
   std::int64_t switched_ms_ = 0;
-  bool saving_may_matter_ = false;
-  std::int64_t node_ms_ = 0;
   VerifyReport report_;
   VerifyFindings findings_;
   fuzz::Options options_;
   std::unique_ptr<fuzz::Search> random_;
   bool random_has_ended_ = false;
   std::optional<fuzz::SingleFaultStage> single_faults_;
+  std::optional<NodeStage> node_stage_;
   fuzz::CheckProbe timed_probe_;
   fuzz::CheckProbe untimed_probe_;
   std::uint64_t lead_steps_ = 0;

@@ -62,6 +62,7 @@ struct VerifyReport {
   std::uint64_t audit_runs = 0;
   std::int64_t audit_ms = 0;  // 0 without a time limit, so that such a report is reproducible
   std::set<check::FailedPrecondition> failed_preconditions;
+  std::set<std::int64_t> saving_mattered;  // as in ScriptCoverage
   Stop stop{};
 
   bool may_have_proofs() const { return withdrawals.size() < 2; }

@@ -251,14 +251,9 @@ void VerifyFindings::describe_steps(const VerifiedProperty& property,
 }
 
 void VerifyFindings::offer(VerifiedProperty& property, Proof proof) const {
-  const auto strength = [](const Proof& one) {
-    return std::tuple(one.is_complete(), one.is_exact && one.faults > 0, one.faults,
-                      one.reaches_model_limit, !one.assumes_partial_synchrony, one.until_us,
-                      !one.assumes_exact_latencies);
-  };
   if (property.counterexample || !report_.may_have_proofs()) return;
   proof.has_one_workload = !scenario_.setup.workload.empty();
-  if (!property.proof || strength(proof) > strength(*property.proof)) property.proof = proof;
+  if (!property.proof || proof.strength() > property.proof->strength()) property.proof = proof;
 }
 
 }  // namespace netsplit

@@ -136,6 +136,8 @@ std::vector<Simplification> simplifications_of(const std::string& node) {
        false},
       {"endless webhook", phrase("a webhook that {} stops repeating", {node}), "webhookAttempts: 2",
        false},
+      {"fixed uuid",
+       phrase("other values of the UUIDs from {}, in case the code sorts or parses them", {node})},
       {"idempotent email", phrase("a provider behind {} that ignores idempotency keys", {node})},
   };
 }

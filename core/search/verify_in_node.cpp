@@ -1,9 +1,10 @@
 #include "core/search/verify_in_node.h"
 
 #include <algorithm>
-#include <set>
+#include <array>
+#include <utility>
 
-#include "core/fuzz/node_comparison.h"
+#include "core/fuzz/shrink_finding.h"
 #include "core/run/node_semantics.h"
 #include "core/scenario/registry.h"
 
@@ -11,75 +12,114 @@ namespace netsplit {
 namespace {
 
 constexpr std::uint64_t node_runs_min = 200;
+// The stage gets this part of the work, unless the scenario's own run uses an order or a shared
+// object. It then needs as much as the other searches, to make their proofs again.
+constexpr std::int64_t node_share_divisor = 10;
 
 bool passes(const VerifiedProperty& property) {
   return property.status() == VerifiedProperty::Status::holds ||
          property.status() == VerifiedProperty::Status::no_violation;
 }
 
-Phrase cause_phrase(const Setup& setup, const std::set<fuzz::NodeWarning>& causes) {
-  if (causes.empty()) return phrase("see the warnings");
-  return line_phrase(setup, causes.begin()->offset) + ": " + supplied(causes.begin()->text);
-}
-
-// Replaces the proof if the other one is missing or covers fewer faults.
-void keep_weaker_proof(VerifiedProperty& property, const VerifiedProperty& in_node) {
+// Returns whether the other proof is missing or covers fewer faults.
+bool keep_weaker_proof(VerifiedProperty& property, const VerifiedProperty& in_node) {
   property.timed_part = property.untimed_part = std::nullopt;
-  if (!property.proof) return;
-  if (in_node.status() != VerifiedProperty::Status::holds) {
-    property.proof.reset();
-  } else if (!in_node.proof->is_complete() && in_node.proof->faults <= property.proof->faults) {
-    property.proof = in_node.proof;
-  }
+  if (property.status() != VerifiedProperty::Status::holds) return false;
+  const bool holds = in_node.status() == VerifiedProperty::Status::holds;
+  if (holds && in_node.proof->strength() >= property.proof->strength()) return false;
+  property.proof = holds ? in_node.proof : std::nullopt;
+  return true;
 }
 
 }  // namespace
 
-void verify_as_in_node(const Scenario& scenario, const VerifyRequest& request,
-                       const SearchControl& control, VerifyReport& report) {
-  VerifyRequest again = request;
-  again.properties.clear();
-  for (const VerifiedProperty& property : report.properties) {
-    if (passes(property)) again.properties.push_back(property.name);
-  }
-  if (again.properties.empty() || report.verdict() == RunVerdict::not_as_expected) return;
+NodeStage::NodeStage(VerifyFindings& findings, const VerifyRequest& request,
+                     const SearchControl& control)
+    : findings_(findings),
+      request_(request),
+      control_(control),
+      own_run_(fuzz::compare_with_node(findings.scenario().setup, make_session, control)) {}
 
-  // If the scenario's own run ends differently, the proofs must be made again.
-  const fuzz::NodeComparison own = fuzz::compare_with_node(scenario.setup, make_session, control);
-  if (!own.has_other_outcome) {
-    const std::uint64_t share = request.runs_max == UINT64_MAX ? 0 : request.runs_max / 10;
-    again.runs_max = std::min(request.runs_max, std::max(node_runs_min, share));
+std::int64_t NodeStage::time_ms() const {
+  return control_.deadline_ms.value_or(0) / (own_run_.causes.empty() ? node_share_divisor : 2);
+}
+
+Phrase NodeStage::cause_of_difference(const Setup& run) const {
+  const fuzz::NodeComparison comparison =
+      fuzz::compare_with_node(run, make_session, control_.with_grace_period());
+  if (comparison.causes.empty()) return {};
+  const fuzz::NodeWarning& cause = *comparison.causes.begin();
+  return line_phrase(run, cause.offset) + ": " + supplied(cause.text);
+}
+
+// The documented order can also cause a violation that Node.js would not have.
+void NodeStage::explain_violation(VerifiedProperty& property) const {
+  const Setup& run = property.counterexample->found.scenario.setup;
+  const Phrase cause = cause_of_difference(run);
+  const SearchControl control = control_.with_grace_period();
+  if (cause.empty() ||
+      fuzz::is_confirmed({property.name, property.kind, with_node_semantics(run)}, make_session,
+                         control) ||
+      control.should_stop())
+    return;
+  Phrase& remark = property.counterexample->remark;
+  remark = joined(
+      std::array{remark, phrase("In Node.js, the same schedule does not violate the property; {}.",
+                                {cause})},
+      " ");
+}
+
+Result<VerifyReport> NodeStage::verify_again(std::vector<std::string> properties) const {
+  VerifyRequest again = request_;
+  again.properties = std::move(properties);
+  if (own_run_.causes.empty() && again.runs_max != UINT64_MAX)
+    again.runs_max =
+        std::min(again.runs_max, std::max(node_runs_min, again.runs_max / node_share_divisor));
+  SearchControl control = control_;
+  if (control.deadline_ms) control.deadline_ms = control.elapsed_ms() + time_ms();
+  Scenario in_node = findings_.scenario();
+  in_node.setup = with_node_semantics(in_node.setup);
+  return verify_scenario(in_node, again, control);
+}
+
+// The run may just be one that the other searches have not reached.
+void NodeStage::take_violation(const VerifiedProperty& in_node, VerifyReport& report) const {
+  Setup run = in_node.counterexample->found.scenario.setup;
+  run.code = findings_.scenario().setup.code;
+  if (fuzz::is_confirmed({in_node.name, in_node.kind, run}, make_session,
+                         control_.with_grace_period()) &&
+      findings_.offer(*findings_.find(in_node.name), run, in_node.counterexample->source))
+    return;
+  Phrase cause = cause_of_difference(run);
+  if (cause.empty()) cause = phrase("saving a state sorts its keys and copies its shared objects");
+  for (VerifiedProperty& property : report.properties) {
+    // An error in a handler voids every pass.
+    if (passes(property) && (property.name == in_node.name || in_node.name == "no_fault"))
+      property.obstacle =
+          phrase("in Node.js, a run violates {}; {}", {supplied(in_node.name), cause});
   }
-  Scenario in_node = scenario;
-  in_node.setup = with_node_semantics(scenario.setup);
-  const Result<VerifyReport> second = verify_scenario(in_node, again, control);
+}
+
+void NodeStage::run(VerifyReport& report) const {
+  std::vector<std::string> passing;
+  for (VerifiedProperty& property : report.properties) {
+    if (passes(property)) passing.push_back(property.name);
+    if (property.fails()) explain_violation(property);
+  }
+  if (passing.empty() || report.verdict() == RunVerdict::not_as_expected) return;
+  const Result<VerifyReport> second = verify_again(std::move(passing));
   if (!second) return;  // the additional line has made the script too long
 
-  for (const VerifiedProperty& other : second.value().properties) {
-    const auto property = std::find_if(report.properties.begin(), report.properties.end(),
-                                       [&](const auto& one) { return one.name == other.name; });
-    Phrase obstacle;
-    if (other.counterexample) {
-      Setup run = other.counterexample->found.scenario.setup;
-      run.code = scenario.setup.code;
-      const auto causes =
-          fuzz::compare_with_node(run, make_session, control.with_grace_period()).causes;
-      obstacle = phrase("in Node.js, a run violates {}; {}",
-                        {supplied(other.name),
-                         cause_phrase(scenario.setup, causes.empty() ? own.causes : causes)});
+  std::set<std::int64_t> uses = second.value().saving_mattered;
+  if (!own_run_.causes.empty()) uses = {own_run_.causes.begin()->offset};
+  for (const VerifiedProperty& in_node : second.value().properties) {
+    VerifiedProperty& property = *findings_.find(in_node.name);
+    if (in_node.counterexample) {
+      take_violation(in_node, report);
+    } else if (!uses.empty() && passes(property) &&
+               (keep_weaker_proof(property, in_node) || own_run_.has_other_outcome)) {
+      property.node_difference = line_phrase(findings_.scenario().setup, *uses.begin());
     }
-    // An error in a handler voids every pass.
-    if (other.name == "no_fault" && !obstacle.empty()) {
-      for (VerifiedProperty& one : report.properties) {
-        if (passes(one)) one.obstacle = obstacle;
-      }
-    }
-    if (property == report.properties.end() || !passes(*property)) continue;
-    property->obstacle = std::move(obstacle);
-    if (!own.has_other_outcome) continue;
-    keep_weaker_proof(*property, other);
-    property->node_difference =
-        line_phrase(scenario.setup, own.causes.empty() ? 0 : own.causes.begin()->offset);
   }
 }
 

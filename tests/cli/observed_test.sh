@@ -36,6 +36,13 @@ has_no_warning "a loop that sends to each key"
 edited 3 set-order.js 's/const ids = .*send(id);/await ctx.parts.email.send(id).catch(() => id === "b" \&\& seen.delete([...seen][0]));/'
 prints "in Node.js, a run violates once; line 4"
 
+# Two fields that began as one constant.
+edited 3 shared-object.js 's/const entry = { id: order }/const entry = fresh/; s/^export class/const fresh = { id: 0 }; &/'
+prints "in Node.js, a run violates not_waiting; line 12"
+# Only the sorted order fails, and the finding says so.
+edited 1 set-order.js 's/"z", "a", "b", "z"/"z", "a", "b", "a"/'
+prints "In Node.js, the same schedule does not violate the property; line 4"
+
 # A predicate in the place of a property, however it is written.
 expect 0 verify false-predicate.js --runs 10
 notes "the property renamed returns false or nothing"
@@ -51,6 +58,8 @@ expect 0 verify renamed-handle.js --runs 100
 prints "Not exercised  stripe.refund (line 6)"
 edited 0 renamed-handle.js 's/if (order > 99).*/const payments = { refund: async () => {} }; await payments.refund();/'
 ! grep -q "Not exercised" out || fail "a method of another object has run"
+edited 0 renamed-handle.js 's/await stripe.refund(order, 50)/new Refunds(stripe).make(order)/; s/^export class Shop/class Refunds { constructor(api) { this.api = api; } make(order) { this.api.refund(order, 50); } } &/'
+prints "Not exercised  api.refund (line 2)"
 
 expect 0 verify timer-named-timeout.js --runs 100
 prints "a fault that outlasts the 10min expiry in shop"
@@ -58,6 +67,11 @@ expect 0 verify milliseconds.js --runs 100
 prints "✓ once"
 edited 1 milliseconds.js 's/60_000/500/'
 prints "✗ once"
+# Timers with one delay fire in the order of their creation, whatever the checker does with ties.
+edited 0 milliseconds.js 's/^    if (await db.update.*/let isFirst = false; setTimeout(() => isFirst = true, 5); await new Promise((resolve) => setTimeout(resolve, 5)); if (!isFirst) await email.send(1); &/'
+prints "✓ once"
+edited 0 milliseconds.js 's/email.send(1)/email.send(crypto.randomUUID())/'
+prints "other values of the UUIDs from app"
 
 # A word costs no proof. What does cost one is named with its line.
 expect 0 verify column-named-until.js --runs 600

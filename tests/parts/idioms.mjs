@@ -168,6 +168,8 @@ export const warned = [
   [{ fields: 'a = {}; b = [this.a];', body: 'Object.assign(this.a, { n: 1 }); return this.b;' }, /are one object/],
   [{ fields: 'a = { n: 1 }; b = this.a;', body: 'delete this.a.n; return this.b;' }, /are one object/],
   [{ top: 'const NONE = new Set();', fields: 'x = NONE;', body: 'await pause(ctx); const { x } = this; x.add(1); return NONE.size;' }, /\.x holds a top-level constant/],
+  [stored('{ [15550000000 + 2]: 1, [15550000000 + 1]: 2 }', 'return Object.keys(this.x)[0];'), /depends on the order/],
+  [{ fields: 'a = [{ n: 1 }]; b = this.a[0];', body: 'this.a.pop().n++; return this.b;' }, /\.b and a value in another field are one object/],
   [stored('-0', 'return Object.is(this.x, 0);'), /becomes 0 when it is saved/],
   [stored('-0', 'return 1 / this.x > 0;'), /becomes 0 when it is saved/],
   [{ top: 'const NONE = [];', ...stored('NONE', 'return new Set([NONE]).has(this.x);') }, /compares a constant with a copy/],

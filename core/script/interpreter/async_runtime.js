@@ -12,6 +12,7 @@
  * @property {Fields} [ticket]  of a call or a sleep
  * @property {() => unknown} [condition]  of ctx.until()
  * @property {object} [timer]  what setTimeout() has returned
+ * @property {number} [delay_ms]  of that timer
  */
 /**
  * @typedef {object} Runtime  what named_nodes.js uses of this file
@@ -195,13 +196,28 @@
   // As in Node.js, a delay that is no number between 1 and 2^31 - 1 becomes one millisecond.
   /** @type {typeof setTimeout} */
   const set_timeout = (callback, milliseconds, ...values) => {
-    if (!native.isInHandler()) say("setTimeout() needs a node, so it can be used only in a handler");
+    prelude.require_handler("setTimeout");
     if (typeof callback !== "function") say("setTimeout needs a function: setTimeout(() => …, 100)");
-    const delay_ms = Math.trunc(Number(milliseconds));
+    const given_ms = Math.trunc(Number(milliseconds ?? 0));
+    if (Number.isNaN(given_ms))
+      native.note("setTimeout waits 1 ms, because its delay is no number: write 5000 for 5 s");
+    const delay_ms = given_ms >= 1 && given_ms < 2 ** 31 ? given_ms : 1;
     const timer = {};
-    sleep(1000 * (delay_ms >= 1 && delay_ms < 2 ** 31 ? delay_ms : 1), { timer })
-      .then(() => callback(...values));
+    sleep(1000 * delay_ms, { timer, delay_ms }).then(() => callback(...values));
     return timer;
+  };
+
+  // Node.js fires timers with one delay in the order of their creation. Such an older timer is due
+  // now too, so the two exchange their tickets. Returns the index of the wait that ends.
+  /** @param {number} index */
+  const oldest_due_timer = (index) => {
+    const list = waits();
+    const { delay_ms, ticket } = list[index];
+    if (delay_ms === undefined) return index;
+    const oldest = list.findIndex((wait) => wait.delay_ms === delay_ms);
+    list[index].ticket = list[oldest].ticket;
+    list[oldest].ticket = ticket;
+    return oldest;
   };
 
   /** @type {typeof clearTimeout} */
@@ -240,7 +256,7 @@
       ? ticket["_#slot"] === slot && ticket.to === fields.to
       : ticket["_#call"] === number && ticket.to === callee));
     if (index < 0) return native.observeCall(observed.late, callee, number);
-    const { ticket = {}, resolve, reject } = waits().splice(index, 1)[0];
+    const { ticket = {}, resolve, reject } = waits().splice(oldest_due_timer(index), 1)[0];
     if (!reject) return resolve();
     if (kind === ending.timer || kind === ending.failure)
       native.frame().failed_call = ticket.request;

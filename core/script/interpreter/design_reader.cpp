@@ -61,10 +61,13 @@ std::vector<std::int64_t> call_offsets(Machine& machine) {
     if (!is_plain_call && !methods.contains(tokens[i].text)) continue;
     const bool names_node =
         root < i && JS_IsObject(own_member(machine, handles, tokens[i - 2].text));
-    const bool is_other_method =
-        tokens.is(root, {"this", "super"}) ||
-        (root == i && (!is_awaited || machine.source().declares(tokens[i].text)));
-    if (!is_other_method && (names_node || is_used_as_promise(tokens, root, i + 1)))
+    const bool is_on_runtime =
+        root == i - 2 && tokens.is(root, {"this", "super", "ctx"}) && !is_plain_call;
+    const bool is_function =
+        root == i && (!is_awaited || machine.source().declares(tokens[i].text));
+    const bool may_be_collection = tokens.is(i, {"get", "set", "delete", "has", "add", "release"});
+    if (!is_on_runtime && !is_function &&
+        (!may_be_collection || names_node || is_used_as_promise(tokens, root, i + 1)))
       offsets.push_back(static_cast<std::int64_t>(tokens[i + 1].begin));
   }
   return offsets;

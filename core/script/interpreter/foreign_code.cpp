@@ -75,7 +75,6 @@ std::string_view replacement_for_global(std::string_view name) {
       {"AbortController", "pass the option timeout to the call"},
       {"AbortSignal", "pass the option timeout to the call"},
       {"setImmediate", timers},
-      {"clearTimeout", timers},
       {"clearInterval", timers},
       {"Buffer", strings},
       {"TextEncoder", strings},

@@ -225,6 +225,7 @@ void Mistakes::note_loss(const Role& role, const PackedValues::Loss& loss) {
     note_simplification("constant saved");
     return note_lost_identity();
   }
+  if (loss.kind == Loss::changed_constant) note_lost_identity();
   const std::string key = std::to_string(loss.kind) + std::to_string(loss.extra) + loss.path;
   if (noted_losses_.size() >= seen_keys_max || !noted_losses_.insert(key).second) return;
   const SourceText& source = machine_.source();

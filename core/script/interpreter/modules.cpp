@@ -29,6 +29,13 @@ char* module_name(JSContext* context, const char* importer, const char* specifie
   if (!from.ends_with(script_file_name)) return js_strdup(context, import_path(from, name).c_str());
   if (name == entry_module) return js_strdup(context, script_file_name);
   const std::string quoted = "\"" + std::string(name) + "\"";
+  if (name == "node:crypto" || name == "node:timers/promises") {
+    throw_text(
+        context,
+        "cannot import " + quoted +
+            ": use the globals crypto.randomUUID() and setTimeout(), or await ctx.sleep(\"1s\")");
+    return nullptr;
+  }
   if (!is_relative_import(name)) {
     throw_text(context, "cannot import " + quoted +
                             ": expected \"netsplit/parts\", or a file such as \"./shop.js\"");

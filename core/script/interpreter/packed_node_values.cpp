@@ -9,7 +9,7 @@ void PackedValues::forget_labels(std::int64_t first) {
   objects_by_label_.clear();
   written_labels_.clear();
   next_label_ = first;
-  has_read_shared_object_ = false;
+  read_twice_.clear();
 }
 
 bool PackedValues::is_copy_of_constant(JSValueConst object) const {
@@ -25,9 +25,12 @@ void PackedValues::write_label(JSValueConst object, std::string& bytes) {
   for (const auto& [known, copy] : objects_by_label_) {
     if (known < 0 && JS_VALUE_GET_PTR(copy.get()) == JS_VALUE_GET_PTR(object)) label = known;
   }
-  // A copy of a plain constant keeps its identity by other means (constants.h).
+  // A change to a plain constant shows when it is saved, so its label only joins its copies.
+  constexpr std::int64_t first_plain_constant = 2 * std::int64_t{bytes_max};
   const std::optional<std::uint32_t> constant = constants_.number_of(object);
-  if (constant && quickjs_kind(object) != QUICKJS_OBJECT) label = -1 - std::int64_t{*constant};
+  if (constant)
+    label = quickjs_kind(object) == QUICKJS_OBJECT ? first_plain_constant + *constant
+                                                   : -1 - std::int64_t{*constant};
   if (!label && quickjs_is_shared(object) == 0) return;
   if (!label) {
     const auto next = next_label_ + std::ssize(written_labels_);
@@ -69,7 +72,7 @@ std::optional<JSValue> PackedValues::read_kept(ByteReader& from, int depth) {
   Owned value(context_, read_value(from, depth + 1, false));
   if (value.failed()) return JS_EXCEPTION;
   const auto [first, is_new] = objects_by_label_.try_emplace(unzigzag(number), std::move(value));
-  has_read_shared_object_ = has_read_shared_object_ || !is_new;
+  if (!is_new) read_twice_.insert(JS_VALUE_GET_PTR(first->second.get()));
   return JS_DupValue(context_, first->second.get());
 }
 

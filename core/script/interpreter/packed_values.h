@@ -134,8 +134,11 @@ class PackedValues {
   void keep_everything() { kept_ = Kept::everything; }
   // Call this before reading or writing another node's state. Its labels then begin at `first`.
   void forget_labels(std::int64_t first = 0);
-  // These two describe what was read since then.
-  bool has_read_shared_object() const { return has_read_shared_object_; }
+  // These three describe what was read since then.
+  bool has_read_shared_object() const { return !read_twice_.empty(); }
+  bool was_read_twice(JSValueConst object) const {
+    return read_twice_.contains(JS_VALUE_GET_PTR(object));
+  }
   bool is_copy_of_constant(JSValueConst object) const;
 
   // A token, an epoch, a log index or a node: the same object for the same number, while it lives.
@@ -218,7 +221,7 @@ class PackedValues {
   std::map<std::int64_t, Owned> objects_by_label_;  // a constant has a negative label
   std::unordered_map<const void*, std::int64_t> written_labels_;
   std::int64_t next_label_ = 0;
-  bool has_read_shared_object_ = false;
+  std::unordered_set<const void*> read_twice_;
   std::string_view input_;  // the bytes that are being read
   JSAtom owner_;
   JSAtom entries_;

@@ -11,9 +11,10 @@ namespace netsplit::script {
 namespace {
 
 bool has_boolean_field(const PackedTree& tree, std::string_view name) {
-  for (std::size_t i = 0; i < tree.names.size(); ++i) {
+  for (std::size_t i = 0; i < tree.parts.size(); ++i) {
     const PackedKind kind = tree.parts[i].kind;
-    if (tree.names[i] == name && (kind == PackedKind::yes || kind == PackedKind::no)) return true;
+    const bool has_name = i < tree.names.size() && tree.names[i] == name;
+    if (has_name && (kind == PackedKind::yes || kind == PackedKind::no)) return true;
     if (has_boolean_field(tree.parts[i], name)) return true;
   }
   return false;

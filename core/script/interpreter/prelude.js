@@ -40,6 +40,7 @@
  * @property {(taken: number[]) => number} free_slot
  * @property {(request: string, to: any, slot: number) => PendingCall["fields"]} timeout_fields
  * @property {(from: NetworkNode, request: object) => boolean} receive  set by named_nodes.js
+ * @property {(name: string) => void} require_handler
  * @property {typeof noteSchema} note_schema
  * @property {typeof watchedRow} watched_row
  * @property {(name: string, of: any) => {name: string, role: any, count: number}} node_entry
@@ -477,13 +478,15 @@
 
   /** @param {string} name */
   const require_handler = (name) => {
-    if (!native.isInHandler()) say(`${name}() needs a node, so it can be used only in a handler`);
+    if (!native.isInHandler())
+      say(`${name}() needs a node, so it can be used only in a handler, such as start(ctx)`);
   };
 
   // The digits are a hash of a unique id, so that any part of a UUID looks random.
   /** @param {Context} ctx */
   const random_uuid = (ctx) => {
     require_handler("crypto.randomUUID");
+    native.simplification("fixed uuid");
     const id = unique_id(ctx);
     const digits = [0, 1, 2].map((part) => hash([id, part]).toString(16).padStart(12, "0").slice(-12));
     return digits.join("").replace(/(.{8})(.{4})(.{3})(.{3})(.{12}).*/, "$1-$2-4$3-8$4-$5");
@@ -555,6 +558,7 @@
     lock: Lock.prototype, log: Log.prototype, guard, guard_role, watcher, view_of, scenario,
     add_calls, end_call, row, declared_row, note_schema, watched_row,
     Promise: PromiseOfOurs, say, is_record, checked_options, payload, call_tables, node_entry,
-    without_route, send_request, free_slot, timeout_fields, receive: () => true,
+    without_route, send_request, free_slot, timeout_fields, require_handler,
+    receive: () => true,
   };
 })

@@ -134,8 +134,8 @@ static BOOL describe_result(const uint8_t* pc, JSAtom method, QuickjsResult* res
     result->kind = QUICKJS_FIELD;
     if (op == OP_get_field) result->name = get_u32(pc + 1);
   } else {
-    result->kind = QUICKJS_VARIABLE; /* or whatever a loop had computed before it was closed */
-    return op == OP_iterator_close || format == OP_FMT_loc || format == OP_FMT_loc8 ||
+    result->kind = QUICKJS_VARIABLE;
+    return format == OP_FMT_loc || format == OP_FMT_loc8 ||
            format == OP_FMT_none_loc || format == OP_FMT_arg || format == OP_FMT_none_arg ||
            format == OP_FMT_var_ref || format == OP_FMT_none_var_ref;
   }
@@ -161,8 +161,10 @@ int quickjs_has_result(JSValueConst function, QuickjsTestResult* test, void* to)
     /* The left operand of || is a result too. */
     const BOOL is_kept =
         next + 1 < end && *next == OP_dup && (next[1] == OP_if_true || next[1] == OP_if_true8);
-    const BOOL is_result = is_kept || (next < end && *next == OP_return) || *pc == OP_throw ||
-                           *pc == OP_tail_call || *pc == OP_tail_call_method;
+    /* A return from a loop first closes the loop, which begins with OP_nip_catch. */
+    const BOOL is_returned = next < end && (*next == OP_return || *next == OP_nip_catch);
+    const BOOL is_result = is_kept || is_returned || *pc == OP_throw || *pc == OP_tail_call ||
+                           *pc == OP_tail_call_method;
     if (is_result && describe_result(pc, method, &result) && test(to, &result)) return TRUE;
   }
   return FALSE;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/base/inspect.h"
 #include "core/script/interpreter/interpreter_machine.h"
 
 namespace netsplit::script {
@@ -24,6 +25,12 @@ std::vector<std::string> paths_to(Machine& machine, JSValueConst self, JSValueCo
   return paths;
 }
 
+bool is_array_index(const std::string& key) {
+  if (key.empty() || key[0] > '9') return false;
+  const Result<std::int64_t> index = parse_integer(key, 0, std::int64_t{UINT32_MAX} - 1);
+  return index && std::to_string(index.value()) == key;
+}
+
 // JavaScript itself sorts the keys that are array indexes.
 std::vector<const FieldName*> ordered_names(Machine& machine, JSValueConst object) {
   struct Names {
@@ -33,8 +40,7 @@ std::vector<const FieldName*> ordered_names(Machine& machine, JSValueConst objec
   const auto visit = [](void* to, JSAtom atom, JSValueConst) {
     Names& in = *static_cast<Names*>(to);
     const FieldName* name = atom != JS_ATOM_NULL ? &in.known.of(atom) : nullptr;
-    if (name != nullptr && name->text.find_first_not_of("0123456789") != std::string::npos)
-      in.found.push_back(name);
+    if (name != nullptr && !is_array_index(name->text)) in.found.push_back(name);
     return 0;
   };
   quickjs_each_field(machine.context(), object, visit, &names);
@@ -56,6 +62,15 @@ bool has_sorted_keys(Machine& machine, JSValueConst collection) {
   };
   return quickjs_each_entry(collection, visit, &keys) != 0 ||
          std::is_sorted(keys.packed.begin(), keys.packed.end(), key_before);
+}
+
+// "A and B", if the node holds the object twice, or did so when the handler began.
+std::string places_of_shared(Machine& machine, JSValueConst self, JSValueConst object) {
+  if (!machine.values().has_read_shared_object()) return {};
+  const std::vector<std::string> paths = paths_to(machine, self, object);
+  if (paths.size() == 2) return paths[0] + " and " + paths[1];
+  const bool was_shared = paths.size() == 1 && machine.values().was_read_twice(object);
+  return was_shared ? paths[0] + " and a value in another field" : std::string();
 }
 
 bool is_in_saved_order(Machine& machine, JSValueConst collection) {
@@ -84,20 +99,20 @@ std::string order_warning(Machine& machine, JSValueConst self, JSValueConst iter
 }
 
 std::string sharing_warning(Machine& machine, JSValueConst self, JSValueConst written) {
-  if (!machine.values().has_read_shared_object()) return {};
-  const std::vector<std::string> paths = paths_to(machine, self, written);
-  if (paths.size() < 2) return {};
-  return paths[0] + " and " + paths[1] +
+  const std::string places = places_of_shared(machine, self, written);
+  if (places.empty()) return {};
+  return places +
          " are one object in Node.js, but became two copies when they were saved, and this changes "
          "only one: store it once and keep its index or key, or copy it with { ...value }";
 }
 
 std::string identity_warning(Machine& machine, JSValueConst self, JSValueConst compared) {
-  if (!machine.values().has_read_shared_object() || PackedValues::number_of(compared) != nullptr)
+  if (PackedValues::number_of(compared) != nullptr ||
+      machine.values().constants().number_of(compared))
     return {};
-  const std::vector<std::string> paths = paths_to(machine, self, compared);
-  if (paths.size() < 2) return {};
-  return "this compares objects by identity, but " + paths[0] + " and " + paths[1] +
+  const std::string places = places_of_shared(machine, self, compared);
+  if (places.empty()) return {};
+  return "this compares objects by identity, but " + places +
          " became two copies when they were saved: compare their ids, or use equal(a, b)";
 }
 

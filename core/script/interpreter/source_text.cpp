@@ -13,8 +13,10 @@ SourceText::SourceText(std::string source) : source_(std::move(source)) {
     if (tokens_.is_keyword(i, "async") || tokens_.is_keyword(i, "await"))
       has_async_ = has_async_ || !tokens_.is(i + 1, {"(", "=", ";", ","});
     // The callback of a timer is saved like an async handler.
-    if (tokens_.is_keyword(i, "setTimeout") && !tokens_.is(tokens_.partner(i + 1) + 1, {"{"}))
-      has_async_ = has_async_ || !declares("setTimeout");
+    for (const std::string_view name : {"setTimeout", "clearTimeout"}) {
+      if (tokens_.is_keyword(i, name) && !tokens_.is(tokens_.partner(i + 1) + 1, {"{"}))
+        has_async_ = has_async_ || !declares(name);
+    }
     const bool is_export_from =
         tokens_[i].depth == 0 && tokens_.is_keyword(i, "from") && tokens_.is_text(i + 1);
     has_import_ = has_import_ || tokens_.is_keyword(i, "import") || is_export_from;
