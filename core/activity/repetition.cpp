@@ -1,16 +1,17 @@
 #include "core/activity/repetition.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "core/base/assert.h"
+#include "core/base/call_fields.h"
 #include "core/base/encode.h"
 #include "core/base/hash.h"
 #include "core/base/packed.h"
+#include "core/run/design_info.h"
 #include "core/run/generator_switch.h"
 #include "core/sim/clock_reads.h"
 
@@ -21,22 +22,24 @@ constexpr std::uint64_t repeated_steps_min = 8;
 constexpr std::uint64_t loop_states_max = 24;      // a loop with more states is taken to count
 constexpr std::uint64_t steps_in_flight_max = 64;  // overlapping loops may never be between calls
 
-// These fields number calls, transactions and leases. Only the order of the numbers
-// matters. They are defined in core/script/interpreter and core/script/parts.
-constexpr std::array<std::string_view, 5> serial_fields{"_#numbers", "_#call", "_#ids",
-                                                        "_transactions", "_grants"};
+// Only the order of the numbers in such a field matters. `part` is null for a service.
+bool is_serial_field(const std::string& name, const DesignInfo::Part* part) {
+  return name == call_fields::numbers || name == call_fields::call || name == call_fields::ids ||
+         (part != nullptr &&
+          std::count(part->serial_fields.begin(), part->serial_fields.end(), name) > 0);
+}
 
-void hash_without_serials(Hasher& hasher, const PackedTree& tree) {
+void hash_without_serials(Hasher& hasher, const PackedTree& tree, const DesignInfo::Part* part) {
   encode(hasher, tree.kind);
   encode(hasher, tree.number);
   hasher.text(tree.text);
   hasher.integer(tree.parts.size());
   for (std::size_t i = 0; i < tree.parts.size(); ++i) {
     if (i < tree.names.size()) {
-      if (std::count(serial_fields.begin(), serial_fields.end(), tree.names[i]) > 0) continue;
+      if (is_serial_field(tree.names[i], part)) continue;
       hasher.text(tree.names[i]);
     }
-    hash_without_serials(hasher, tree.parts[i]);
+    hash_without_serials(hasher, tree.parts[i], part);
   }
 }
 
@@ -48,7 +51,9 @@ std::uint64_t timeless_state_hash(const Session& run) {
     if (state.schema->kind != Schema::Kind::packed) {
       encode(hasher, *state.schema, state.value);
     } else if (const auto tree = packed_tree(static_cast<const Packed*>(state.value)->bytes)) {
-      hash_without_serials(hasher, *tree);
+      const DesignInfo* design = run.protocol().design;
+      hash_without_serials(hasher, *tree,
+                           design != nullptr ? design->part_of(run.node_role(node)) : nullptr);
     }
     hasher.integer(world.node(node).choices.state());
     std::uint64_t timers = 0;  // a sum does not depend on their order

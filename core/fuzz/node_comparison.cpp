@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/check/visible_data.h"
+#include "core/explain/design_source.h"
 #include "core/run/faulty_property.h"
 #include "core/run/node_semantics.h"
 
@@ -43,8 +44,9 @@ class RecordedRun final : public Probe {
 
   void observe(NodeId, const Observation& seen) override {
     if (seen.kind == Observation::Kind::saving_mattered)
-      uses[steps.size()].insert({seen.value, seen.text});
-    if (seen.kind == Observation::Kind::constant_changed) constants.insert({seen.value, seen.text});
+      uses[steps.size()].insert({seen.value, explain::printable(seen.text)});
+    if (seen.kind == Observation::Kind::constant_changed)
+      constants.insert({seen.value, explain::printable(seen.text)});
     if (seen.kind != Observation::Kind::line_printed) return;
     Hasher hasher;
     hasher.text(seen.text);

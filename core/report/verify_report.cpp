@@ -301,10 +301,9 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
                {extent_phrase(proof->faults)}));
   }
   if (!property.node_difference.empty()) {
-    details.push_back(
-        phrase("Node.js runs {} differently; a second search with its behaviour found no violation "
-               "either.",
-               {property.node_difference}));
+    details.push_back(phrase(
+        "Node.js runs {} differently, so this verdict covers only what holds for both behaviours.",
+        {property.node_difference}));
   }
   check::FaultSet unproved = property.allowed;
   for (const Proof& part : partial_proofs(property)) {

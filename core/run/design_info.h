@@ -19,12 +19,14 @@ struct DesignInfo {
     bool is_built_in = false;  // the script has written none of its methods
     // The rest is what the part declares to the model checker; see `static reductions` in part.js.
     bool assigns_instances = false;
+    std::vector<std::string> serial_fields = {};
     std::vector<std::string> reads = {};
     std::vector<std::string> locking_fields = {};
     std::string transaction_counter = {};
     std::string open_transactions = {};
     FIELDS(role, is_client, may_always_fail, submits_twice, never_fails, is_built_in,
-           assigns_instances, reads, locking_fields, transaction_counter, open_transactions)
+           assigns_instances, serial_fields, reads, locking_fields, transaction_counter,
+           open_transactions)
   };
 
   std::vector<std::int64_t> calls;  // the offsets of their opening parentheses in the source

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/explain/design_source.h"
 #include "core/faults/fault_entries.h"
 #include "core/faults/latency_bound.h"
 #include "core/run/design_info.h"
@@ -183,10 +184,13 @@ bool clocks_always_agree(const Exercised& exercised) {
 }
 
 // A read cannot fail with a server error.
-bool was_asked_for_effect(const fuzz::ScriptCoverage& coverage, NodeId provider) {
-  for (const auto& [site, call] : coverage.calls) {
+bool was_asked_for_effect(const Exercised& exercised, NodeId provider) {
+  const std::vector<std::string>& reads =
+      design_of(exercised).part_of(exercised.initial.node_role(provider))->reads;
+  for (const auto& [site, call] : exercised.coverage.calls) {
+    if (std::count(reads.begin(), reads.end(), site.second) > 0) continue;
     for (const auto& [caller, callee] : call.routes) {
-      if (callee == provider && site.second != "Get") return true;
+      if (callee == provider) return true;
     }
   }
   return false;
@@ -252,7 +256,7 @@ Phrase line_phrase(const Setup& setup, std::int64_t offset) {
   if (offset == 0) return phrase("the script");
   const BundlePlace place = place_in_bundle(*setup.code.text, offset);
   if (place.file.empty()) return phrase("line {}", {place.line});
-  return supplied(place.file + ":" + std::to_string(place.line));
+  return supplied(explain::printable(place.file) + ":" + std::to_string(place.line));
 }
 
 std::vector<TriedCall> tried_calls(const Exercised& exercised) {
@@ -286,7 +290,7 @@ std::vector<Untried> untried_conditions(const Exercised& exercised) {
                        "faultModel: { reorder: true, … }"});
   }
   for (const NodeId provider : parts_where(exercised, &Part::never_fails)) {
-    if (!was_asked_for_effect(exercised.coverage, provider)) continue;
+    if (!was_asked_for_effect(exercised, provider)) continue;
     untried.push_back({Untried::Kind::server_error,
                        phrase("a server error from {}", {exercised.initial.node_name(provider)}),
                        ".with({ errors: true })"});

@@ -6,7 +6,7 @@ import { descendants } from './mutation_operators.mjs';
 
 // An analysis of the source would be tempted to look for these.
 const loaded_words = ['until', 'self', 'first', 'others', 'all', 'holder', 'uniqueId', 'handlersOf', 'connect', 'onTimeout',
-  'ownKeys', 'getOwnPropertyNames', 'setPrototypeOf', 'tx', '_open', '_transactions', 'why', 'neverTwo', 'stringify', 'refund'];
+  'ownKeys', 'getOwnPropertyNames', 'setPrototypeOf', 'tx', '_open', '_transactions', '_grants', 'why', 'neverTwo', 'stringify', 'refund'];
 
 const words_in = (text) => new Set(text.match(/[A-Za-z_$][\w$]*/g));
 const without_comments = (text) => text.replace(/\/\*[^]*?\*\/|\/\/.*/g, '');

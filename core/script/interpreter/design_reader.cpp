@@ -107,6 +107,7 @@ void read_reductions(Machine& machine, const Role& role, DesignInfo::Part& part)
     return names;
   };
   part.assigns_instances = JS_ToBool(machine.context(), member("assignsInstances")) == 1;
+  part.serial_fields = packed_list(member("serialFields"));
   part.is_built_in = !has_own_method(machine, role.constructor.get()) &&
                      !has_own_method(machine, role.prototype.get());
   if (!part.is_built_in) return;

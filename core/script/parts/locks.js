@@ -11,6 +11,7 @@ const granted_us = (ttl) => Array.isArray(ttl) ? ttl.map(granted_us)
 
 export class Locks extends Part {
   static shape = "coordinator";
+  static reductions = { serialFields: ["_grants"] };
   static options = { ttl: "10s" };
   static timeouts = ["ttl"];
   static timers = { lease: { lease: true } };

@@ -17,10 +17,11 @@ export class Part {
   /** @type {string[]} The options that are durations which the default faults must outlast. */
   static timeouts = [];
 
-  // What the model checker may assume, unless a script has written one of the part's methods.
+  // What the searches may assume. The first three need a part whose methods are all built in.
   //   reads               these requests change nothing, unless they have one of `lockingFields`
   //   transactionCounter  this field of the disk counts ids, of which only the equality matters
   //   openTransactions    the order of this list has no effect while no handler waits
+  //   serialFields        these fields only count upwards, so a loop may repeat although they grow
   //   assignsInstances    the part does not treat the instances of a service alike
   /** @type {Record<string, unknown>} */
   static reductions = {};

@@ -18,7 +18,7 @@ export class TableStore extends Part {
   static shape = "storage";
   static reductions = {
     reads: ["Get", "Select"], lockingFields: ["tx", "forUpdate"],
-    transactionCounter: "_transactions", openTransactions: "_open",
+    transactionCounter: "_transactions", openTransactions: "_open", serialFields: ["_transactions"],
   };
 
   /** @type {{ tables: Tables, [more: string]: any }} */
