@@ -224,6 +224,22 @@ TEST_CASE("design reductions: each one changes the reachable data if it ignores 
   }
 }
 
+TEST_CASE("design reductions: every use of an instance's identity turns the symmetry off") {
+  const auto is_symmetric = [](const std::string& use) {
+    INFO(use);
+    const SmallDesign design{.handler = "await db.get('t', 1); const self = ctx.self; " + use + ";",
+                             .shop = "[Shop, 2]",
+                             .settings = "faultModel: {}"};
+    return observe(design.source(), {}).report.reductions.has(symmetry);
+  };
+  CHECK(is_symmetric("const pass = (node) => [node]; pass(self)"));
+  for (const char* use :
+       {"self.id", "`${self}`", "self === ctx.first(Shop)", "JSON.stringify([[[self]]])",
+        "hash({ a: { b: [{ c: [self] }] } })", "equal(new Map([[self, 1]]), 1)",
+        "new Set([self]).size", "ctx.uniqueId()", "await cache.set('k', { a: [self] })"})
+    CHECK_FALSE(is_symmetric(use));
+}
+
 TEST_CASE("design reductions: the response to a duplicate can overtake the first response") {
   const std::string settings =
       "network: { latency: { model: 'uniform', base: '40ms', spread: '20ms' } }, "

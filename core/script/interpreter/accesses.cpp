@@ -12,11 +12,8 @@
 namespace netsplit::script {
 namespace {
 
-constexpr int argument_depth_max = 3;
-
-bool is_transaction_id(JSValueConst value) {
-  if (!JS_TAG_IS_FLOAT64(JS_VALUE_GET_TAG(value))) return false;
-  const double offset = JS_VALUE_GET_FLOAT64(value) - double{check::first_transaction_id};
+bool is_transaction_id(double number) {
+  const double offset = number - double{check::first_transaction_id};
   return offset >= 0 && offset < double{check::transaction_ids};
 }
 
@@ -117,6 +114,18 @@ void Accesses::note_call_number_read() {
   note(Precondition::no_call_number_read);
 }
 
+void Accesses::note_compared(std::string_view packed) {
+  if (packed.find(call_fields::route) != std::string_view::npos) note_call_number_read();
+  const auto visit = [&](const auto& again, const PackedTree& tree) -> void {
+    if (tree.kind == PackedKind::node)
+      note(Precondition::no_node_identified, NodeId{static_cast<std::int32_t>(tree.number)});
+    if (tree.kind == PackedKind::integer && is_transaction_id(static_cast<double>(tree.number)))
+      note(Precondition::no_transaction_id_read);
+    for (const PackedTree& part : tree.parts) again(again, part);
+  };
+  if (is_model_check_) visit(visit, packed_tree(packed).value_or(PackedTree()));
+}
+
 void Accesses::note_saving_may_matter() {
   if (listener_ != nullptr && !std::exchange(saving_may_matter_, true))
     listener_->observe({Observation::Kind::saving_may_matter});
@@ -136,7 +145,7 @@ void Accesses::handle(const QuickjsAccess& access) {
     case QUICKJS_READ:
       return handle_read(access);
     case QUICKJS_COMPARISON:
-      for (int i = 0; is_model_check_ && i < access.count; ++i) note_nodes_in(access.values[i], 0);
+      for (int i = 0; is_model_check_ && i < access.count; ++i) note_node(access.values[i]);
       if (!machine_.has_node_semantics || machine_.handler == nullptr) return;
       if (std::string text = identity_warning(machine_, self_, access.object); !text.empty())
         report(Observation::Kind::saving_mattered, std::move(text));
@@ -161,7 +170,11 @@ void Accesses::handle_call(const QuickjsAccess& call) {
   JSContext* context = machine_.context();
   if (on_call_) on_call_(call, quickjs_script_instruction(context));
   if (is_model_check_ && quickjs_is_script_function(context, call.object) == 0) {
-    for (int i = 0; i < call.count; ++i) note_nodes_in(call.values[i], argument_depth_max);
+    for (int i = 0; i < call.count; ++i) note_node(call.values[i]);
+    // The receivers of ctx.send() can be a list.
+    if (call.count > 0)
+      each_part(machine_, call.values[0],
+                [&](const std::string&, JSValueConst part) { note_node(part); });
     if (call.count > 0 && is_database(call.values[0])) note(Precondition::no_transaction_id_read);
   }
   const std::vector<std::int64_t>& sites = machine_.declaration.design.calls;
@@ -191,21 +204,18 @@ void Accesses::handle_read(const QuickjsAccess& read) {
       (read.name == call_ && (has(route_) || has(machine_.response_marker))))
     return note_call_number_read();
   if (!is_model_check_) return;
-  if (read.name == id_) note_nodes_in(read.object, 0);
-  if (is_transaction_id(value) ||
+  if (read.name == id_) note_node(read.object);
+  if ((JS_TAG_IS_FLOAT64(JS_VALUE_GET_TAG(value)) &&
+       is_transaction_id(JS_VALUE_GET_FLOAT64(value))) ||
       (machine_.view != nullptr && has_atom(transaction_lists_, read.name) &&
        JS_IsArray(machine_.context(), value) == 1))
     note(Precondition::no_transaction_id_read);
 }
 
-void Accesses::note_nodes_in(JSValueConst value, int depth) {
-  if (const PackedValues::Number* number = PackedValues::number_of(value)) {
-    if (number->kind == PackedKind::node)
-      note(Precondition::no_node_identified, NodeId{static_cast<std::int32_t>(number->number)});
-  } else if (depth > 0) {
-    each_part(machine_, value,
-              [&](const std::string&, JSValueConst part) { note_nodes_in(part, depth - 1); });
-  }
+void Accesses::note_node(JSValueConst value) {
+  const PackedValues::Number* number = PackedValues::number_of(value);
+  if (number != nullptr && number->kind == PackedKind::node)
+    note(Precondition::no_node_identified, NodeId{static_cast<std::int32_t>(number->number)});
 }
 
 }  // namespace netsplit::script

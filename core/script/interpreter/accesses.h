@@ -46,7 +46,8 @@ class Accesses {
 
   // Does nothing outside a model check.
   void note(Precondition failed, NodeId node = nobody);
-  void note_call_number_read();
+  // equal() and hash() depend on every part of a value.
+  void note_compared(std::string_view packed);
   void note_saving_may_matter();
 
   // The offset in the source at which the script's own code is running or waiting, or 0.
@@ -62,7 +63,8 @@ class Accesses {
   void handle_call(const QuickjsAccess& call);
   void handle_read(const QuickjsAccess& read);
   bool is_database(JSValueConst value) const;
-  void note_nodes_in(JSValueConst value, int depth);
+  void note_call_number_read();
+  void note_node(JSValueConst value);
 
   Machine& machine_;
   Surroundings* listener_ = nullptr;

@@ -1,5 +1,4 @@
 // equal() and hash(): what FIELDS gives a compiled type. Both go by a value's packed bytes.
-#include "core/base/call_fields.h"
 #include "core/base/hash.h"
 #include "core/script/interpreter/interpreter_machine.h"
 
@@ -11,7 +10,7 @@ bool pack_compared(JSContext* context, JSValueConst value, std::string& bytes) {
   Machine& machine = Machine::of(context);
   const PackedValues::KeepScope scope(machine.values(), PackedValues::Kept::nothing);
   if (!machine.values().write(value, Place{nullptr, "value", -1}, bytes)) return false;
-  if (bytes.find(call_fields::route) != std::string::npos) machine.accesses.note_call_number_read();
+  machine.accesses.note_compared(bytes);
   return quickjs_count_steps(context, bytes.size() / 16) == 0;
 }
 

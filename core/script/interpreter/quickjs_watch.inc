@@ -102,6 +102,9 @@ static BOOL changes_receiver(const JSObject* function) {
 static void watch_built_in(JSContext* ctx, const JSObject* function, JSValueConst self,
                            JSValueConst first) {
   const JSCFunctionType is = function->u.cfunc.c_function;
+  /* A Map or Set compares a new key with the others, also while its constructor fills it. */
+  if (is.generic_magic == change_map && JS_IsObject(first) && JS_IsObject(self))
+    watch_comparison(ctx, first, self);
   if (is.generic_magic == js_create_map_iterator || is.generic_magic == js_map_forEach) {
     if (JS_IsObject(self)) report_access(ctx, (QuickjsAccess){QUICKJS_ITERATION, self});
   } else if (is.generic_magic == js_object_getOwnPropertyDescriptor ||
