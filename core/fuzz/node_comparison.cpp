@@ -8,6 +8,7 @@
 #include "core/explain/design_source.h"
 #include "core/run/faulty_property.h"
 #include "core/run/node_semantics.h"
+#include "core/threads/probe.h"
 
 namespace netsplit::fuzz {
 namespace {
