@@ -15,7 +15,9 @@
 #include "core/platform/files.h"
 #include "core/platform/platform.h"
 #include "core/report/run_report.h"
+#include "core/report/variation_report.h"
 #include "core/report/verify_report.h"
+#include "core/run/script_bundle.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit::cli {
@@ -57,11 +59,21 @@ VerifyRequest request_for(const VerifyOptions& options, const std::string& what)
   return request;
 }
 
-VerifyReport with_full_urls(VerifyReport report, const std::string& page) {
-  for (VerifiedProperty& property : report.properties) {
+std::vector<std::string*> links_in(VerifyReport& report) {
+  std::vector<std::string*> links;
+  const auto add = [&](VerifiedProperty& property) {
     if (property.counterexample && !property.counterexample->found.link.empty())
-      property.counterexample->found.link.insert(0, page);
+      links.push_back(&property.counterexample->found.link);
+  };
+  for (VerifiedProperty& property : report.properties) add(property);
+  for (TriedVariation& variation : report.variations) {
+    if (variation.violated) add(*variation.violated);
   }
+  return links;
+}
+
+VerifyReport with_full_urls(VerifyReport report, const std::string& page) {
+  for (std::string* link : links_in(report)) link->insert(0, page);
   return report;
 }
 
@@ -77,12 +89,10 @@ void print_short_link(const std::string& link) {
   print("; --link prints it, and --open shows the finding\n");
 }
 
-void print_with_short_links(const std::string& text, const VerifyReport& report) {
+void print_with_short_links(const std::string& text, VerifyReport report) {
   std::set<std::string> long_links;
-  for (const VerifiedProperty& property : report.properties) {
-    if (property.counterexample &&
-        property.counterexample->found.link.size() > terminal_link_bytes_max)
-      long_links.insert(property.counterexample->found.link);
+  for (const std::string* link : links_in(report)) {
+    if (link->size() > terminal_link_bytes_max) long_links.insert(*link);
   }
   constexpr std::string_view label = "\n    Link: ";
   std::size_t printed_bytes = 0;
@@ -117,6 +127,18 @@ const VerifiedProperty* Verification::first_violation() const {
   return first;
 }
 
+const VerifiedProperty* Verification::first_finding(const VerifyOptions& options) const {
+  if (first_violation() != nullptr) return first_violation();
+  using Consequence = Variation::Consequence;
+  for (const auto& [is_wanted, consequence] :
+       {std::pair(options.request.is_robust, Consequence::workload),
+        std::pair(options.assumptions, Consequence::assumption)}) {
+    const std::vector<const TriedVariation*> failed = failed_variations(report, consequence);
+    if (is_wanted && !failed.empty()) return &*failed.front()->violated;
+  }
+  return nullptr;
+}
+
 SearchControl verify_control(const VerifyOptions& options) {
   const bool has_run_limit = options.request.runs_max != UINT64_MAX;
   return search_control(options.threads, has_run_limit
@@ -132,6 +154,8 @@ Result<Verification> run_verification(const VerifyOptions& options, const std::s
       [&](const VerifyReport& so_far) { progress.show(so_far, control.elapsed_ms()); });
   if (!report) return report.failure();
   Verification done{what, std::move(scenario), std::move(report).value(), control.elapsed_ms(), {}};
+  const std::string file = request_for(options, what).file;
+  if (!file.empty() && done.scenario.title == untitled_script) done.scenario.title = file;
   done.warnings = warning_lines(what, done.scenario.setup);
   return done;
 }
@@ -147,11 +171,15 @@ void print_verification(const VerifyOptions& options, const Verification& done,
   constexpr std::size_t label_columns = 15;
   const VerifyReport report = with_full_urls(done.report, options.page_address());
   std::string text = report_heading(done.scenario) + "Result: " + headline_of(options, done) +
-                     "\n\n" + verified_properties_text(report);
-  text += coverage_text(verify_coverage(done.scenario, report, done.elapsed_ms), label_columns);
+                     "\n\n" + verified_properties_text(report, options.assumptions);
+  std::vector<CoverageLine> lines = verify_coverage(done.scenario, report, done.elapsed_ms);
+  const auto relied = std::ssize(failed_variations(report, Variation::Consequence::assumption));
+  if (relied > 0 && !options.assumptions)
+    lines.insert(lines.begin() + relied, {{}, "--assumptions shows how"});
+  text += coverage_text(lines, label_columns);
   if (!out.empty()) {
     text += pad_right("File", label_columns) +
-            (done.first_violation() != nullptr
+            (done.first_finding(options) != nullptr
                  ? out + " (replay it with \"netsplit run " + out + "\")\n"
                  : "not written, because no violation was found\n");
   }
@@ -190,6 +218,12 @@ std::vector<TestCase> verification_tests(const VerifyOptions& options, const Ver
       test.message += ": " + property.counterexample->explanation.why.english();
     test.details = violation_text(property);
   }
+  for (const TriedVariation* one : failed_variations(report, Variation::Consequence::workload)) {
+    if (!options.request.is_robust) break;
+    cases.push_back({cases.front().group, one->violated->name + " with " + one->what.english(), 0,
+                     TestCase::Outcome::failed, variation_verdict(*one).english(),
+                     variation_text(*one)});
+  }
   return cases;
 }
 
@@ -203,7 +237,8 @@ TestCase unverified_test(const std::string& name, const std::string& error) {
 }
 
 int conclude_verification(const VerifyOptions& options, const Verification& done) {
-  return with_warnings(exit_status_of(done.report.verdict()), done.warnings, options.strict);
+  return with_warnings(exit_status_of(done.report.verdict(options.request)), done.warnings,
+                       options.strict);
 }
 
 Status VerifyFiles::open(const VerifyOptions& options, const std::string& what,
@@ -221,7 +256,8 @@ Status VerifyFiles::open(const VerifyOptions& options, const std::string& what,
 
 Status VerifyFiles::save(const VerifyOptions& options, const Verification& done) {
   Status written = Done{};
-  if (const VerifiedProperty* saved = done.first_violation(); saved != nullptr && out_.is_open()) {
+  if (const VerifiedProperty* saved = done.first_finding(options);
+      saved != nullptr && out_.is_open()) {
     written = out_.save_or_print(counterexample_text(
         done.scenario, saved->counterexample->found.scenario, saved->name, code_file_));
   }

@@ -31,6 +31,7 @@ struct VerifyOptions {
   bool open = false;
   bool link = false;
   bool every_message = false;
+  bool assumptions = false;
 
   int printed_files() const;  // how many of the files are standard output
   // From --page, or else from NETSPLIT_PAGE. May be empty.
@@ -46,6 +47,8 @@ struct Verification {
 
   // The first unexpected violation, or else the first violation. May be null.
   const VerifiedProperty* first_violation() const;
+  // The same, or else the failure of a variation that --robust or --assumptions asks for.
+  const VerifiedProperty* first_finding(const VerifyOptions& options) const;
 };
 
 // Its time limit begins now.
@@ -84,7 +87,7 @@ class VerifyFiles {
 };
 
 // Shows the first violation in the desktop app or a browser, or says on standard error why not
-// (open_finding.cpp). Requires: there is a violation.
+// (open_finding.cpp). Without one, it shows the failure of a variation, if there is any.
 void open_finding(const VerifyOptions& options, const Verification& done);
 
 int verify_many(const VerifyOptions& options);

@@ -29,7 +29,7 @@ int verify_one(const VerifyOptions& options) {
     print_verification(options, done, options.out);
   }
   if (const Status saved = files.save(options, done); !saved) return refuse(saved.error());
-  if (options.open && done.first_violation() != nullptr) open_finding(options, done);
+  if (options.open) open_finding(options, done);
   if (is_interrupted()) end_as_interrupted();
   return conclude_verification(options, done);
 }
@@ -69,6 +69,8 @@ void add_verify_command(Commands& commands) {
                "Prefix share links with the address of the web app [default: $NETSPLIT_PAGE]");
   command.flag("--every-message", options.every_message,
                "List every message of a counterexample, instead of its calls or main messages");
+  command.flag("--assumptions", options.assumptions,
+               "Show the run that fails without each assumption on which a pass relies");
   command.flag("--link", options.link, "Print long share links on a terminal too");
   command.duration("--time", options.time,
                    "Stop each scenario after this time [default: 10s, or no limit with --runs]");
@@ -92,14 +94,17 @@ void add_verify_command(Commands& commands) {
        "scenario's fault model or the default model. Each property is violated, holds in every run "
        "with up to some number of faults (✓), has no violation in some number of sampled runs (~), "
        "or is "
-       "not tested. Every counterexample has been shrunk and replayed.",
+       "not tested. Every counterexample has been shrunk and replayed. For a design, the command "
+       "also varies what is left to a default, such as the start time and the number of calls.",
        {{"Turn fencing off, and save the counterexample",
          {"netsplit verify lock-fenced --set fencing=off --out bug.json"}},
         {"Verify several scenarios, with one report for CI",
          {"netsplit verify lock-fenced 2pc-blocking --runs 200 --junit verdicts.xml"}},
         {"Get the same verdict on every machine", {"netsplit verify lock-fenced --runs 2000"}}},
        {{as_expected, "No unexpected violation was found"},
-        {not_as_expected, "A property is violated unexpectedly, or --strict found a warning"},
+        {not_as_expected,
+         "A property is violated unexpectedly, --robust found a workload that fails, or --strict "
+         "found a warning"},
         {bad_input, bad_input_help},
         {undecided, "No violation was found, but a property was not tested"}}});
 }

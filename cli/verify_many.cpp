@@ -11,6 +11,7 @@
 #include "core/library/library.h"
 #include "core/platform/files.h"
 #include "core/report/explanation_text.h"
+#include "core/report/variation_report.h"
 #include "core/scenario/json_reader.h"
 
 namespace netsplit::cli {
@@ -21,8 +22,10 @@ struct ScenarioResult {
   int status = as_expected;
   std::string headline;
   bool is_sampled = false;  // the pass of some property is not a proof
+  bool fails_when_varied = false;
 
   const char* mark() const {
+    if (status == as_expected && fails_when_varied) return "! ";
     if (status == as_expected) return is_sampled ? "~ " : "✓ ";
     return status == not_as_expected ? "✗ " : "? ";
   }
@@ -172,13 +175,14 @@ class ManyVerifications {
         std::any_of(properties.begin(), properties.end(), [](const VerifiedProperty& one) {
           return one.status() == VerifiedProperty::Status::no_violation;
         });
-    results_.push_back(
-        {name, conclude_verification(options_, done), headline_of(options_, done), is_sampled});
+    results_.push_back({name, conclude_verification(options_, done), headline_of(options_, done),
+                        is_sampled,
+                        !failed_variations(done.report, Variation::Consequence::workload).empty()});
     for (TestCase& test : verification_tests(options_, done)) tests_.push_back(std::move(test));
     json_.push_back(Json::parse(verification_json(options_, done)));
     json_.back()["name"] = name;
     markdown_ += verification_markdown(options_, done);
-    if (options_.open && done.report.verdict() == RunVerdict::not_as_expected &&
+    if (options_.open && done.report.verdict(options_.request) == RunVerdict::not_as_expected &&
         !is_interrupted() && !std::exchange(has_opened_, true))
       open_finding(options_, done);
     return Done{};

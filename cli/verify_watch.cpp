@@ -110,8 +110,8 @@ class Watcher {
     const Verification& done = verified.value();
     print_verification(options_, done, options_.out);
     conclude_verification(options_, done);
-    if (done.report.verdict() == RunVerdict::not_as_expected) {
-      const VerifiedProperty& violated = *done.first_violation();
+    if (done.report.verdict(options_.request) == RunVerdict::not_as_expected) {
+      const VerifiedProperty& violated = *done.first_finding(options_);
       last_ = {design, violated.counterexample->found.scenario, violated.name};
       // The desktop app follows the file by itself, so one window is enough.
       if (options_.open && !std::exchange(has_opened_, true)) open_finding(options_, done);

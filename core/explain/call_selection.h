@@ -47,6 +47,9 @@ std::vector<std::string> exchange_keys(const CallGraph& graph);
 CallSelection select_calls(const InspectedRun& run, const CallGraph& graph, bool is_liveness,
                            const std::set<std::string>& needed);
 
+// The lines at which a service reads a table or key that a concurrent handler writes.
+std::vector<int> racing_read_lines(const InspectedRun& run, const CallGraph& graph);
+
 // "BEGIN", "COMMIT" or "ROLLBACK" for those requests to a database, and otherwise empty.
 std::string_view transaction_command(const InspectedRun& run, const Exchange& exchange);
 

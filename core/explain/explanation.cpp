@@ -127,21 +127,50 @@ void assign_columns(const Session& run, Explanation& explanation) {
     *id = static_cast<std::size_t>(std::distance(columns.begin(), columns.find(key(*id))));
 }
 
-void add_violating_lines(const InspectedRun& run, const PropertyState* violated,
-                         Explanation& explanation) {
+// The lines of the calls that clients make, and that no service makes too.
+std::set<int> client_lines(const InspectedRun& run, const explain::CallGraph& graph) {
+  std::set<int> lines;
+  for (const bool is_client : {true, false}) {
+    for (const explain::Exchange& call : graph.exchanges) {
+      const int line = run.source.main_line(run.source.line_at(call.offset));
+      if (explain::is_client_part(run.session, call.from) != is_client) continue;
+      if (is_client) lines.insert(line);
+      if (!is_client) lines.erase(line);
+    }
+  }
+  return lines;
+}
+
+// A fault may well strike the client's call, but the fix belongs in a service.
+void add_violating_lines(const InspectedRun& run, const explain::CallGraph* graph,
+                         const PropertyState* violated, Explanation& explanation) {
   std::vector<int>& lines = explanation.fault_lines;
+  const std::set<int> of_clients = graph != nullptr ? client_lines(run, *graph) : std::set<int>();
+  std::vector<int> marked_clients;
+  const auto set_clients_aside = [&] {
+    for (const int line : lines) {
+      if (of_clients.contains(line)) marked_clients.push_back(line);
+    }
+    std::erase_if(lines, [&](int line) { return line == 0 || of_clients.contains(line); });
+  };
+  set_clients_aside();
   const int error = violated != nullptr ? run.source.main_line(violated->witness.error.line) : 0;
-  lines.push_back(error);
+  if (lines.empty() && violated != nullptr && graph != nullptr && error == 0)
+    lines = explain::racing_read_lines(run, *graph);
   for (const ExplainedStep& step : explanation.steps) {
     if (step.is_evidence && error == 0) lines.push_back(step.line);
   }
-  std::erase(lines, 0);
+  set_clients_aside();
+  if (error != 0) lines.push_back(error);
   // No single step violates a liveness property, so the last change stands for the outcome.
   const auto last_change = std::find_if(
-      explanation.steps.rbegin(), explanation.steps.rend(),
-      [](const ExplainedStep& step) { return step.line > 0 && !step.changes.empty(); });
+      explanation.steps.rbegin(), explanation.steps.rend(), [&](const ExplainedStep& step) {
+        return step.line > 0 && !step.changes.empty() &&
+               (marked_clients.empty() || !of_clients.contains(step.line));
+      });
   if (lines.empty() && violated != nullptr && last_change != explanation.steps.rend())
     lines.push_back(last_change->line);
+  if (lines.empty()) lines = marked_clients;
   std::sort(lines.begin(), lines.end());
   lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
 }
@@ -189,7 +218,7 @@ Explanation explain_run(const Session& run, const Trace& trace, const PropertySt
   assign_columns(run, explanation);
   explain::describe_faults(inspected, graph ? &*graph : nullptr,
                            counterfactuals ? &*counterfactuals : nullptr, explanation);
-  add_violating_lines(inspected, violated, explanation);
+  add_violating_lines(inspected, graph ? &*graph : nullptr, violated, explanation);
   explanation.run_steps = static_cast<std::size_t>(
       std::count_if(inspected.steps.begin(), inspected.steps.end(),
                     [](const RunStep& step) { return step.kind != RunStep::Kind::silent; }));

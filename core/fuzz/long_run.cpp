@@ -18,6 +18,10 @@ constexpr std::uint64_t steps_per_judgement = 100;   // of liveness, to keep a c
 constexpr std::uint64_t skipping_steps_max = 2'000;
 constexpr std::int64_t long_run_time_divisor = 10;  // its share of a time limit
 
+constexpr std::uint64_t forecast_test_steps_max = 120'000;
+constexpr Time leaps_end_us = hours(100 * 24);
+constexpr Time first_leap_us = seconds(600);
+
 // A budget is stated for a run of the scenario's length, so a longer run must not judge it.
 RunJudge judge_without_budgets(const RunJudge& judge) {
   RunJudge rest = judge;
@@ -99,6 +103,44 @@ std::optional<LateViolation> find_late_violation(const Session& initial, const R
   std::optional<Finding> found = finding_so_far(*run, late_judge, control);
   if (!found) return std::nullopt;
   return LateViolation{std::move(*found), has_skipped};
+}
+
+std::optional<Finding> forecast_violation(const Session& run, const RunJudge& judge,
+                                          const SearchControl& control, std::uint64_t& steps) {
+  const std::unique_ptr<Session> ahead = run.clone();
+  ahead->set_until(check::search_end_max_us);
+  check::Repetition repetition;
+  JudgedRun result;
+  const std::uint64_t last_step = steps + skipping_steps_max;
+  while (++steps < last_step && !control.should_stop_at(steps) && ahead->step_unrecorded()) {
+    if (judge.must_end(*ahead, result)) return std::move(result.finding);
+    if (!repetition.observe(*ahead)) continue;
+    if (std::optional<Finding> found = finding_so_far(*ahead, judge, control)) return found;
+    const Time now_us = ahead->now_us();
+    if (repetition.repeats_forever(*ahead) || now_us >= leaps_end_us) break;
+    repetition.skip_to(*ahead,
+                       std::min(repetition.next_change_us(*ahead), 2 * now_us + first_leap_us));
+  }
+  return std::nullopt;
+}
+
+JudgedRun test_forecast(const Session& initial, const Finding& forecast, const RunJudge& judge,
+                        const SearchControl& control) {
+  Setup longer = forecast.setup;
+  // A leap has shifted the loops, which may now need another round.
+  longer.until_us = std::min(2 * longer.until_us, check::search_end_max_us);
+  const std::unique_ptr<Session> run = initial.clone();
+  run->restart(std::make_shared<const Setup>(std::move(longer)));
+  const Time calm_us = run->setup().script.empty() ? 0 : run->setup().script.back().at_us;
+  JudgedRun result;
+  while (!result.finding && !result.complete && ++result.steps < forecast_test_steps_max &&
+         !control.should_stop_at(result.steps)) {
+    result.complete = !run->step_unrecorded() || judge.must_end(*run, result);
+    const bool is_due = result.steps % steps_per_judgement == 0 && run->now_us() > calm_us;
+    if (forecast.kind == PropertyKind::finally && !result.finding && (is_due || result.complete))
+      result.finding = finding_so_far(*run, judge, control);
+  }
+  return result;
 }
 
 }  // namespace netsplit::fuzz

@@ -1,8 +1,8 @@
-// Follows a design that never goes idle far beyond its scenario, without any fault. The other
-// searches stop soon after their last fault, so they miss what a janitor or a `ttl` does much
-// later.
+// Follows a design that never goes idle far beyond its scenario. The other searches stop soon after
+// their last fault, so they miss what a janitor or a `ttl` does much later.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 
 #include "core/fuzz/run_judge.h"
@@ -15,9 +15,18 @@ struct LateViolation {
   bool is_forecast = false;
 };
 
-// Simulates many steps. If the run then repeats exactly, it skips to each remaining timer.
-// `initial` is at the beginning of its run.
+// Simulates many steps without any fault. If the run then repeats exactly, it skips to each
+// remaining timer. `initial` is at the beginning of its run.
 std::optional<LateViolation> find_late_violation(const Session& initial, const RunJudge& judge,
                                                  const SearchControl& control);
+
+// Continues a copy of the run for weeks, in ever longer leaps over the repetitions of its loops. A
+// leap can expire a deadline that the loops would have renewed, so the result is only a forecast.
+std::optional<Finding> forecast_violation(const Session& run, const RunJudge& judge,
+                                          const SearchControl& control, std::uint64_t& steps);
+
+// Simulates the forecast's run without leaps. The result is not `complete` if that takes too long.
+JudgedRun test_forecast(const Session& initial, const Finding& forecast, const RunJudge& judge,
+                        const SearchControl& control);
 
 }  // namespace netsplit::fuzz

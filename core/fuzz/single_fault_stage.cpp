@@ -5,6 +5,7 @@
 
 #include "core/activity/repetition.h"
 #include "core/faults/fault_entries.h"
+#include "core/fuzz/long_run.h"
 
 namespace netsplit::fuzz {
 namespace {
@@ -48,6 +49,17 @@ class OutageInjector {
 };
 
 }  // namespace
+
+std::unique_ptr<Session> continued_with(const Session& initial, Setup setup) {
+  std::unique_ptr<Session> run = initial.clone();
+  if (initial.steps() == 0) {
+    run->restart(std::make_shared<const Setup>(std::move(setup)));
+  } else {
+    run->set_script(std::move(setup.script), run->script_applied());
+    run->set_until(setup.until_us);
+  }
+  return run;
+}
 
 SingleFaultStage::SingleFaultStage(const Session& initial, const check::FaultRules& rules,
                                    const check::Activity& activity, const RunJudge& judge,
@@ -120,6 +132,7 @@ std::optional<Finding> SingleFaultStage::run_round(std::uint64_t runs_max) {
       report_.faults += trial.shorter.size();
       tally_.add(trial.run);
       enqueue(std::move(trial.shorter));
+      if (trial.forecast) forecasts_.push_back(std::move(*trial.forecast));
       continue;
     }
     if (!finding) {
@@ -137,8 +150,7 @@ void SingleFaultStage::simulate(Trial& trial) const {
   const SingleFault& fault = trial.fault;
   const RunJudge& judge = fault.outage == SingleFault::Outage::none ? judge_ : outage_judge_;
   JudgedRun& result = trial.run;
-  const std::unique_ptr<Session> run = initial_.clone();
-  run->restart(std::make_shared<const Setup>(std::move(trial.setup)));
+  const std::unique_ptr<Session> run = continued_with(initial_, std::move(trial.setup));
   RunProbe probe(*run, result.coverage);
   OutageInjector outage(fault, rules_);
   ShorterFaults shorter(fault);
@@ -163,6 +175,8 @@ void SingleFaultStage::simulate(Trial& trial) const {
   judge.finish(*run, result);
   result.struck = judge.struck_in(*run);
   trial.shorter = shorter.faults();
+  if (makes_forecasts_ && !result.finding && run->ending() == Ending::end_of_time)
+    trial.forecast = forecast_violation(*run, judge, control_, result.steps);
   // A shrunk version of an idle run may stay busy, and would then be simulated up to a distant end.
   if (result.finding && result.finding->kind == PropertyKind::finally &&
       run->ending() == Ending::quiet)

@@ -7,6 +7,8 @@
 #include <memory>
 #include <optional>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "core/fuzz/run_judge.h"
 #include "core/fuzz/single_faults.h"
@@ -25,9 +27,13 @@ struct SingleFaultReport {
   bool is_complete() const { return faults_tried == faults && !is_truncated; }
 };
 
+// A copy of `initial` that continues with this setup. Requires: the setups agree so far.
+std::unique_ptr<Session> continued_with(const Session& initial, Setup setup);
+
 class SingleFaultStage {
  public:
-  // `initial` is at the beginning of its run. The references other than `judge` must outlive this.
+  // Faults strike only after the steps that `initial` has taken. The references other than `judge`
+  // must outlive this.
   SingleFaultStage(const Session& initial, const check::FaultRules& rules,
                    const check::Activity& activity, const RunJudge& judge,
                    const SearchControl& control);
@@ -38,6 +44,9 @@ class SingleFaultStage {
   // An outage consists of many losses, so it cannot simplify a known counterexample.
   void exclude_from_outages(std::string_view property) { outage_judge_.exclude(property); }
   void exclude(std::string_view property);
+  // From now on, each run is left alone for weeks after its fault; see forecast_violation().
+  void enable_forecasts() { makes_forecasts_ = true; }
+  std::vector<Finding> take_forecasts() { return std::exchange(forecasts_, {}); }
 
   const SingleFaultReport& report() const { return report_; }
   const RunTally& tally() const { return tally_; }
@@ -48,6 +57,7 @@ class SingleFaultStage {
     Setup setup;
     JudgedRun run = {};
     std::vector<SingleFault> shorter = {};
+    std::optional<Finding> forecast = {};
   };
 
   Setup setup_with(const SingleFault& fault) const;
@@ -63,6 +73,8 @@ class SingleFaultStage {
   check::FaultPlan calm_;  // without faults; it ends those of the scenario's own schedule
   std::uint64_t own_steps_ = 0;
   std::multimap<std::uint32_t, SingleFault> queue_;  // by priority
+  bool makes_forecasts_ = false;
+  std::vector<Finding> forecasts_;
   SingleFaultReport report_;
   RunTally tally_;
 };

@@ -41,7 +41,7 @@ struct SingleFaults {
 Time affordable_fault_us(const check::Activity& activity);
 
 // The faults that have a length last as long as the model allows and the search can afford.
-// `initial` is at the beginning of the scenario's own run.
+// They strike after the steps that `initial` has taken.
 SingleFaults list_single_faults(const Session& initial, const check::FaultRules& rules,
                                 const check::Activity& activity, const SearchControl& control);
 

@@ -83,8 +83,13 @@ struct JobFinding {
   std::string scenario;          // a run that shows it, as a file; empty: none
   std::string link;              // the same as a link; empty when it is too long for one
   bool is_sampled = false;       // it holds only in the runs that were tried
+  // The property fails only under a variation of the design, unless this is `violation`.
+  Variation::Consequence consequence{};
+  Phrase advice;  // on such a failure
   FIELDS(name, kind, standing, expected, verdict, sentence, why, remark, steps, changes, loop_start,
-         at_us, scenario, link, is_sampled)
+         at_us, scenario, link, is_sampled, consequence, advice)
+
+  bool is_varied() const { return consequence != Variation::Consequence::violation; }
 };
 
 // A call in a design's code, and the outcomes that it had in the simulated runs.
@@ -107,11 +112,13 @@ struct JobResult {
   bool offers_small_setup = false;
   std::int64_t elapsed_ms = 0;
   // The rest is of a verification. The gaps are also among the lines of `coverage`.
+  Phrase summary;      // see verify_summary()
+  Phrase start_times;  // that a pass covers
   std::vector<JobCall> calls;
   std::vector<Gap> gaps;
   std::uint64_t untried_faults = 0;  // single faults that a sampled pass had no time for
-  FIELDS(kind, standing, headline, coverage, findings, offers_small_setup, elapsed_ms, calls, gaps,
-         untried_faults)
+  FIELDS(kind, standing, headline, coverage, findings, offers_small_setup, elapsed_ms, summary,
+         start_times, calls, gaps, untried_faults)
 };
 
 // What a job last said: how far it is and what it has found by then, or what came out, or why

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/jobs/job_kinds.h"
+#include "core/report/variation_report.h"
 #include "core/report/verify_gaps_report.h"
 #include "core/report/verify_report.h"
 #include "core/run/property_text.h"
@@ -11,18 +12,7 @@
 namespace netsplit::jobs {
 namespace {
 
-// A single client weakens a pass so much that the window says so beside the verdict.
-Phrase verified_remark(const VerifyReport& report, const VerifiedProperty& property, bool passes) {
-  std::vector<Phrase> details = verdict_details(property);
-  const auto is_second_client = [](const Untried& one) {
-    return one.kind == Untried::Kind::second_client;
-  };
-  if (passes && std::any_of(report.untried.begin(), report.untried.end(), is_second_client))
-    details.push_back(phrase("The design has one client, so no race between clients was tried."));
-  return joined(details, " ");
-}
-
-JobFinding finding_of_verified(const VerifyReport& report, const VerifiedProperty& property) {
+JobFinding finding_of_verified(const VerifiedProperty& property) {
   using Status = VerifiedProperty::Status;
   JobFinding finding;
   finding.name = supplied(property.name);
@@ -34,13 +24,22 @@ JobFinding finding_of_verified(const VerifyReport& report, const VerifiedPropert
   finding.is_sampled = property.status() == Status::no_violation;
   finding.expected = !property.fails();
   finding.verdict = verdict_phrase(property);
-  finding.remark = verified_remark(report, property, finding.standing == PropertyStatus::holds);
+  finding.remark = joined(verdict_details(property), " ");
   if (const std::optional<Counterexample>& counterexample = property.counterexample) {
     finding.why = counterexample->explanation.why;
     finding.steps = timed_sentences(counterexample->explanation);
     finding.changes = joined_changes(counterexample->explanation);
     show(finding, counterexample->found.scenario, counterexample->found.link);
   }
+  return finding;
+}
+
+JobFinding finding_of_variation(const TriedVariation& variation) {
+  JobFinding finding = finding_of_verified(*variation.violated);
+  finding.expected = true;
+  finding.verdict = variation_verdict(variation);
+  finding.consequence = variation.consequence;
+  finding.advice = variation_advice(variation);
   return finding;
 }
 
@@ -67,7 +66,7 @@ JobResult result_of_verified(const VerifyReport& report, bool is_final) {
   for (const VerifiedProperty& property : report.properties) {
     if (property.counterexample) result.standing = PropertyStatus::violated;
     if (is_final || property.counterexample)
-      result.findings.push_back(finding_of_verified(report, property));
+      result.findings.push_back(finding_of_verified(property));
   }
   return result;
 }
@@ -96,6 +95,13 @@ Result<JobResult> verify(const JobRequest& request, const SearchControl& control
   if (result.standing == PropertyStatus::holds &&
       std::any_of(result.findings.begin(), result.findings.end(), is_sampled))
     result.untried_faults = single.faults - single.faults_tried;
+  for (const auto consequence :
+       {Variation::Consequence::workload, Variation::Consequence::assumption}) {
+    for (const TriedVariation* one : failed_variations(report.value(), consequence))
+      result.findings.push_back(finding_of_variation(*one));
+  }
+  result.summary = verify_summary(report.value());
+  result.start_times = start_times_phrase(report.value());
   result.gaps = gaps_of(report.value());
   if (result.standing != PropertyStatus::violated) result.calls = calls_of_verified(report.value());
   return result;

@@ -7,6 +7,7 @@
 #include "core/report/report_json.h"
 #include "core/run/faulty_property.h"
 #include "core/run/property_text.h"
+#include "core/run/script_bundle.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
@@ -107,7 +108,7 @@ Json property_json(const Session& session, const JudgedProperty& property) {
 std::string report_heading(const Scenario& scenario, const std::string& detail) {
   const std::string protocol = protocol_label(scenario.setup);
   const std::string title = scenario.title.empty() ? protocol : scenario.title;
-  std::string notes = title == protocol ? "" : protocol;
+  std::string notes = title == protocol || protocol == untitled_script ? "" : protocol;
   if (!detail.empty()) notes += (notes.empty() ? "" : ", ") + detail;
   return (scenario.id.empty() ? "" : scenario.id + ": ") + title +
          (notes.empty() ? "" : "  (" + notes + ")") + "\n";

@@ -7,6 +7,7 @@
 
 #include "core/base/names.h"
 #include "core/report/fuzz_report.h"
+#include "core/report/variation_report.h"
 
 namespace netsplit {
 namespace {
@@ -112,8 +113,7 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
   // A complete proof includes every fault at every call.
   if (any_property([](const VerifiedProperty& one) { return one.is_open(); }))
     add(phrase("Not tried"), missing_faults_phrase(report));
-  for (const Untried& one : report.untried)
-    lines.push_back({phrase("Not tried"), one.what, one.setting});
+  for (Gap& gap : untried_variations(report)) lines.push_back(std::move(gap));
   return lines;
 }
 
@@ -128,9 +128,10 @@ void add_gaps(Json& json, const VerifyReport& report) {
   json["calls"] = Json::array();
   for (const TriedCall& call : report.calls) json["calls"].push_back(call_json(call));
   json["not_tried"] = Json::array();
-  for (const Untried& one : report.untried) {
+  for (const TriedVariation& one : report.variations) {
+    if (!is_untried(one)) continue;
     json["not_tried"].push_back({{"kind", enumerator_name_of(one.kind)},
-                                 {"what", one.what.english()},
+                                 {"what", (one.gap.empty() ? one.what : one.gap).english()},
                                  {"setting", one.setting}});
   }
 }

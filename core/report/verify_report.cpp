@@ -12,6 +12,7 @@
 #include "core/report/report_json.h"
 #include "core/report/run_report.h"
 #include "core/report/sweep_file.h"
+#include "core/report/variation_report.h"
 #include "core/report/verify_gaps_report.h"
 #include "core/run/property_text.h"
 #include "core/scenario/fault_model_json.h"
@@ -20,6 +21,7 @@ namespace netsplit {
 namespace {
 
 using VerifiedStatus = VerifiedProperty::Status;
+using Consequence = Variation::Consequence;
 
 Phrase extent_phrase(std::uint32_t faults) {
   if (faults == Proof::any_number) return phrase("with any number of faults");
@@ -185,6 +187,34 @@ std::string shared_violation_text(const VerifiedProperty& property, const Verifi
          "    The same run violates " + shown.name + ", where its steps are listed.\n";
 }
 
+Phrase failing_workloads(const VerifyReport& report) {
+  std::vector<Phrase> names;
+  for (const TriedVariation* one : failed_variations(report, Consequence::workload))
+    names.push_back(one->what);
+  return joined(names, "; ");
+}
+
+std::string explained_violation_text(const char* mark, const VerifiedProperty& property,
+                                     const Phrase& verdict, const Phrase& advice = {}) {
+  const Counterexample& counterexample = *property.counterexample;
+  const Explanation& explanation = counterexample.explanation;
+  std::string text = mark + property_lines(property.name, property.kind, verdict.english(),
+                                           property.sentence, explanation.why.english());
+  for (const Phrase& line : {counterexample.workload, explanation.faults}) {
+    if (!line.empty()) text += "    " + line.english() + "\n";
+  }
+  text += explained_steps_text(explanation);
+  // The sentence about the faults says more than that the search injected none.
+  std::vector<Phrase> details = verdict_details(property);
+  if (counterexample.injected == 0 && !explanation.faults.empty()) details.erase(details.begin());
+  std::erase(details, counterexample.workload);
+  for (const Phrase& line : {joined(details, " "), advice}) {
+    if (!line.empty()) text += "    " + line.english() + "\n";
+  }
+  const FoundScenario& found = counterexample.found;
+  return text + "    Link: " + (found.link.empty() ? "none: " + found.no_link : found.link) + "\n";
+}
+
 Json proof_json(const VerifiedProperty& property) {
   const Proof& proof = *property.proof;
   return {{"faults", proof.faults == Proof::any_number ? Json() : Json(proof.faults)},
@@ -254,11 +284,32 @@ Phrase verify_headline(const VerifyReport& report) {
   if (report.properties.size() == 1 && report.properties.front().name == "no_fault" &&
       expected == 0)
     return phrase("no script error found, but no property of your own was verified");
+  if (const Phrase workloads = failing_workloads(report); !workloads.empty())
+    return phrase("holds as written, but fails with {}", {workloads});
   if (expected == 0 && has_status(report, VerifiedStatus::no_violation))
     return phrase("no violation found in the sampled runs");
   if (expected == 0) return phrase("no violation found");
   return plural(expected, "no unexpected violation found; {} property is violated, as expected",
                 "no unexpected violation found; {} properties are violated, as expected");
+}
+
+Phrase verify_summary(const VerifyReport& report) {
+  const auto is_own = [](const VerifiedProperty& one) { return one.name != "no_fault"; };
+  if (report.verdict() != RunVerdict::as_expected || has_status(report, VerifiedStatus::violated) ||
+      std::none_of(report.properties.begin(), report.properties.end(), is_own))
+    return {};
+  if (const Phrase workloads = failing_workloads(report); !workloads.empty())
+    return phrase("You are not done: the design holds as written, but fails with {}.", {workloads});
+  if (has_status(report, VerifiedStatus::no_violation))
+    return phrase("You are probably done: Verify found no violation, but it has no proof.");
+  const VerifiedProperty* weakest = nullptr;
+  for (const VerifiedProperty& property : report.properties) {
+    if (property.status() == VerifiedStatus::holds &&
+        (weakest == nullptr || property.proof->strength() < weakest->proof->strength()))
+      weakest = &property;
+  }
+  if (weakest == nullptr) return {};
+  return phrase("You are done: the design {}.", {holds_phrase(*weakest)});
 }
 
 Phrase verdict_phrase(const VerifiedProperty& property) {
@@ -285,7 +336,8 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
         counterexample->injected == 0
             ? phrase("The run needs no injected fault.")
             : phrase("Injected faults: {}.", {fault_kinds_phrase(counterexample->injected)}));
-    for (const Phrase& remark : {counterexample->explanation.left_out, counterexample->remark}) {
+    for (const Phrase& remark :
+         {counterexample->workload, counterexample->explanation.left_out, counterexample->remark}) {
       if (!remark.empty()) details.push_back(remark);
     }
     return details;
@@ -340,7 +392,14 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
 
 std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const VerifyReport& report,
                                           std::int64_t elapsed_ms) {
-  std::vector<CoverageLine> lines{{phrase("Fault model"), fault_model_phrase(scenario)}};
+  std::vector<CoverageLine> lines;
+  for (const TriedVariation* one : failed_variations(report, Consequence::assumption)) {
+    lines.push_back(
+        {phrase("Relies on"),
+         phrase("{}; otherwise {} is violated", {one->assumption, supplied(one->violated->name)})});
+  }
+  for (CoverageLine& line : variation_lines(report)) lines.push_back(std::move(line));
+  lines.push_back({phrase("Fault model"), fault_model_phrase(scenario)});
   const bool any_passes =
       has_status(report, VerifiedStatus::holds) || has_status(report, VerifiedStatus::no_violation);
   const fuzz::Report& random = report.random;
@@ -397,29 +456,24 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
 }
 
 std::string violation_text(const VerifiedProperty& property) {
-  const Counterexample& counterexample = *property.counterexample;
-  const Explanation& explanation = counterexample.explanation;
-  std::string text =
-      "✗ " + property_lines(property.name, property.kind, verdict_phrase(property).english(),
-                            property.sentence, explanation.why.english());
-  if (!explanation.faults.empty()) text += "    " + explanation.faults.english() + "\n";
-  text += explained_steps_text(explanation);
-  // The sentence about the faults says more than that the search injected none.
-  std::vector<Phrase> details = verdict_details(property);
-  if (counterexample.injected == 0 && !explanation.faults.empty()) details.erase(details.begin());
-  const Phrase remark = joined(details, " ");
-  if (!remark.empty()) text += "    " + remark.english() + "\n";
-  const FoundScenario& found = counterexample.found;
-  return text + "    Link: " + (found.link.empty() ? "none: " + found.no_link : found.link) + "\n";
+  return explained_violation_text("✗ ", property, verdict_phrase(property));
 }
 
-std::string verified_properties_text(const VerifyReport& report) {
+std::string variation_text(const TriedVariation& variation) {
+  return explained_violation_text(variation.consequence == Consequence::workload ? "! " : "· ",
+                                  *variation.violated, variation_verdict(variation),
+                                  variation_advice(variation));
+}
+
+std::string verified_properties_text(const VerifyReport& report, bool explains_assumptions) {
   struct Group {
     std::string verdict;  // with its details
     const char* mark;
     std::vector<std::string> names;
   };
   std::string text;
+  for (const TriedVariation* one : failed_variations(report, Consequence::workload))
+    text += variation_text(*one) + "\n";
   std::vector<Group> groups;
   for (const VerifiedProperty& property : report.properties) {
     if (property.counterexample) {
@@ -440,7 +494,11 @@ std::string verified_properties_text(const VerifyReport& report) {
   }
   for (const Group& group : groups)
     text += group.mark + names_phrase(group.names).english() + ": " + group.verdict;
-  return groups.empty() ? text : text + "\n";
+  if (!groups.empty()) text += "\n";
+  for (const TriedVariation* one : failed_variations(report, Consequence::assumption)) {
+    if (explains_assumptions) text += variation_text(*one) + "\n";
+  }
+  return text;
 }
 
 std::string verify_markdown(const Scenario& scenario, const VerifyReport& report,
@@ -463,8 +521,15 @@ std::string verify_markdown(const Scenario& scenario, const VerifyReport& report
       text += "\nThe run shown for " + escaped(shown.name) + " also violates " +
               escaped(property.name) + ". " + escaped(found->explanation.why) + "\n";
     } else {
+      if (!found->workload.empty()) text += "\n" + escaped(found->workload) + "\n";
       text += "\n" + markdown_text(found->explanation, {}, found->found.link);
     }
+  }
+  for (const TriedVariation* one : failed_variations(report, Consequence::workload)) {
+    const Counterexample& found = *one->violated->counterexample;
+    text += "\n" + escaped(one->violated->name) + " " + escaped(variation_verdict(*one)) + ". " +
+            escaped(found.workload) + "\n\n" +
+            markdown_text(found.explanation, {}, found.found.link);
   }
   return text;
 }
@@ -472,8 +537,8 @@ std::string verify_markdown(const Scenario& scenario, const VerifyReport& report
 std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
                         const VerifyReport& report) {
   Json json = report_start_json(scenario);
-  json["as_expected"] = report.verdict() == RunVerdict::as_expected;
-  json["verdict"] = enumerator_name_of(report.verdict());
+  json["as_expected"] = report.verdict(request) == RunVerdict::as_expected;
+  json["verdict"] = enumerator_name_of(report.verdict(request));
   json["stop"] = enumerator_name_of(report.stop);
   json["seed"] = request.seed;
   json["fault_model"] = fault_model_phrase(scenario).english();
@@ -484,6 +549,13 @@ std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
                    {"withdrawals", english_list(report.withdrawals)}};
   json["reductions_off"] = english_list(proof_obstacles(scenario, report));
   add_gaps(json, report);
+  json["start_times"] = start_times_phrase(report).english();
+  json["variations_ms"] = report.varying_ms;
+  json["variations"] = Json::array();
+  for (const TriedVariation& one : report.variations) {
+    json["variations"].push_back(variation_json(one));
+    if (one.violated) json["variations"].back()["violated"] = verified_json(*one.violated);
+  }
   json["properties"] = Json::array();
   for (const VerifiedProperty& property : report.properties)
     json["properties"].push_back(verified_json(property));

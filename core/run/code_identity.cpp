@@ -25,6 +25,8 @@ constexpr std::uint64_t corrected_scripts[] = {
     0xfaadf53de3cb4a7f,  // scenarios/9-next/sessions.js
     0x2e25e33178b96590,  // scenarios/9-next/snapshot.js
     0x06d1f18c867ae764,  // scenarios/9-next/swim.js
+    0x261324ace75b91e4,  // scenarios/11-designs/recharge.js
+    0x989476a0cb1ce1fe,  // scenarios/11-designs/stock.js
 };
 
 std::string_view released_line(std::string_view line) {

@@ -13,6 +13,9 @@
 
 namespace netsplit {
 
+// The title of a script that exports none.
+inline constexpr const char* untitled_script = "My protocol";
+
 struct BundledFile {
   std::string path;        // relative to the script's folder
   std::size_t marker = 0;  // the offsets of the line that names the file, and of the file's code

@@ -81,6 +81,8 @@ struct Setup {
   bool manual = false;  // latencies and timers are infinite: the script alone delivers and fires
   // Where some of the requests in `script` came from (core/run/random_requests.h).
   std::vector<RandomRequests> workload;
+  // The defaults of a design that this run changes, as a JSON object; usually empty.
+  std::string defaults;
   friend bool operator==(const Setup&, const Setup&) = default;
 };
 

@@ -31,7 +31,8 @@ const std::vector<std::string>& scenario_keys() {
       "seed",     "until",     "manual",      "script",     "expect",      "lesson",
       "stagings", "positions", "compare",     "next",       "speed",       "original",
       "views",    "takeaway",  "lesson_view", "claims",     "fault_model", "zones",
-      "workload", "challenge", "recording",   "playground", "regression",  "trace_hash"};
+      "workload", "challenge", "recording",   "playground", "regression",  "trace_hash",
+      "defaults"};
   return keys;
 }
 
@@ -152,6 +153,10 @@ const ProtocolInfo* read_protocol(const JsonCursor& root, Setup& setup) {
       at->fail("with \"code\", the protocol must be \"script\" or omitted");
     setup.protocol = script_protocol;
     setup.code.text = std::make_shared<const std::string>(code->text(code_bytes_max, true));
+  }
+  if (const auto defaults = root.find("defaults"); defaults && !defaults->members().empty()) {
+    if (!code) defaults->fail(phrase("only a design with parts has defaults"));
+    setup.defaults = compact_json(defaults->json());
   }
   if (root.failed()) return nullptr;
   const Result<ProtocolEntry> entry = protocol_of(setup);
@@ -280,6 +285,7 @@ Json scenario_json(const Scenario& scenario) {
   }
   Json parameters = parameters_json(setup.parameters, *entry.value().info);
   if (!parameters.empty()) json["parameters"] = std::move(parameters);
+  if (!setup.defaults.empty()) json["defaults"] = Json::parse(setup.defaults);
   json["nodes"] = nodes_json(setup.nodes);
   if (setup.network != NetworkSpec{}) json["network"] = network_json(setup.network);
   if (!setup.links.empty()) json["links"] = links_json(setup.links, names);

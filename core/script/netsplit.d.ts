@@ -545,6 +545,7 @@ declare module "netsplit/parts" {
   export class Part {
     static options: Record<string, any>;
     static choices: Record<string, unknown[]>;
+    static stated: string[];
     static crashes: boolean;
     static timeouts: string[];
     /** What the model checker may assume of a built-in part. */
@@ -593,7 +594,7 @@ declare module "netsplit/parts" {
   export const Client: Configurable<{
     /** Makes one call, or awaits several. `n` counts the calls from 1. */ call?(parts: Handles, n: number, ctx: Context): unknown;
     /** The number of calls that each client makes. The default is 1. */ calls?: number;
-    /** The time of the first call. The default is "100ms". */ at?: Duration;
+    /** The time of the first call, or a range of times. By default, `verify` varies it. */ at?: Duration | [Duration, Duration];
     /** The time between the starts of two calls. The default is "1s". */ every?: Duration;
     /** How often a call with an unknown outcome is tried. The default is 2. */ attempts?: number;
     /** The delay before the first retry. The default is "500ms". */ backoff?: Duration;
@@ -647,7 +648,7 @@ declare module "netsplit/parts" {
   /** An `Api` that charges and refunds orders. */
   export const Payments: Configurable<ApiOptions>;
   /** An `Api` that sends emails. */
-  export const Email: Configurable<ApiOptions>;
+  export const Email: Configurable<ApiOptions & { /** Whether the provider honours idempotency keys. */ idempotencyKeys?: boolean }>;
 
   /** Returns a scenario with these nodes, the clients' calls and a fault model. Other options replace keys of the scenario. */
   export function design(nodes: Record<string, Role | [Role, number]>, options?: {

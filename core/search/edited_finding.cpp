@@ -51,6 +51,7 @@ Setup with_changes_of(const SavedFinding& finding, Setup edited) {
   if (found.network != own.network) edited.network = found.network;
   if (edited.nodes == own.nodes && edited.links == own.links) edited.links = found.links;
   edited.seed = found.seed;
+  edited.defaults = found.defaults;
   edited.until_us = found.until_us;
   edited.manual = found.manual;
   edited.script.clear();

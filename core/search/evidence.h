@@ -14,13 +14,20 @@ namespace netsplit {
 
 // A run of the simulator that violates a property, and is inside the fault model.
 struct Counterexample {
-  enum class Source : std::uint8_t { random_run, timed_check, untimed_check, single_fault };
+  enum class Source : std::uint8_t {
+    random_run,
+    timed_check,
+    untimed_check,
+    single_fault,
+    variation
+  };
   Source source{};
   FoundScenario found;
   check::FaultSet injected = 0;
   std::uint64_t faults = 0;  // the number of injected faults
   Explanation explanation;
-  Phrase remark;  // what the steps leave out, and how the run continues
+  Phrase workload;  // how its calls and defaults differ from the design's
+  Phrase remark;    // what the steps leave out, and how the run continues
 };
 
 // A model checker has explored every run with at most `faults` faults of the `explored` kinds.

@@ -11,10 +11,12 @@
 #include "core/activity/recovery.h"
 #include "core/faults/fault_entries.h"
 #include "core/fuzz/shrink_finding.h"
+#include "core/run/design_info.h"
 #include "core/run/faulty_property.h"
 #include "core/scenario/registry.h"
 #include "core/search/check_search.h"
 #include "core/search/edited_finding.h"
+#include "core/search/run_differences.h"
 #include "core/search/verify.h"
 
 namespace netsplit {
@@ -56,6 +58,28 @@ Phrase sentence_about_missing(const MessageAddress& message) {
                   : phrase("{} no longer sends {} to {}", {message.from, text, message.to});
   if (message.text_number == 1) return phrase("A fault has nothing to strike: {}.", {lost});
   return phrase("A fault has nothing to strike: {} as often as before.", {lost});
+}
+
+// How many of the design's clients, or the design itself, leave the option to its default.
+std::int64_t count_unstated(const Session& run, std::string_view option) {
+  const DesignInfo* design = run.protocol().design;
+  if (design == nullptr) return 0;
+  return (leaves_unstated(*design, option) ? 1 : 0) +
+         std::count_if(design->parts.begin(), design->parts.end(),
+                       [&](const DesignInfo::Part& part) { return leaves_unstated(part, option); });
+}
+
+// An option that the finding may have varied, and that the edit has stated; otherwise empty.
+std::string_view newly_stated_option(const SavedFinding& finding, const Session& before,
+                                     const Session& after) {
+  std::vector<std::string_view> options;
+  if (has_other_requests(finding.saved.setup, finding.design.setup))
+    options = {"at", "calls", "every"};
+  if (finding.is_outside_model) options.insert(options.end(), {"longestFault", "clockSkew"});
+  for (const std::string_view option : options) {
+    if (count_unstated(after, option) < count_unstated(before, option)) return option;
+  }
+  return {};
 }
 
 // What one run of the edited design has shown.
@@ -212,6 +236,13 @@ class FindingReplayer {
         judge_(edited, finding_.property, limits_.steps, control) {}
 
   FindingReplay decide() {
+    if (const auto option = newly_stated_option(finding_, before_, after_); !option.empty()) {
+      return {
+          FindingReplay::Outcome::no_longer_applies,
+          edited_,
+          {},
+          phrase("The design now states the option {}, which the finding had varied.", {option})};
+    }
     const EditedFinding carried = carry_over(finding_, before_, edited_, after_, false);
     const FaultReplay replayed = replay(carried.finding);
     Setup shown = replayed.placed.run;

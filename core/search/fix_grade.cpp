@@ -121,16 +121,17 @@ class FixGrader {
     scenario.claims = challenge_.properties;
     scenario.fault_model = reference_.fault_model;
     std::optional<Grade> failure =
-        failure_in(scenario, phrase("The search found a counterexample."));
+        failure_in(scenario, Varied::requests, phrase("The search found a counterexample."));
     if (failure || challenge_.timed || !scenario.fault_model) return failure;
     const std::optional<Scenario> untimed = with_any_timing(scenario);
     if (!untimed) return std::nullopt;
-    return failure_in(*untimed,
+    return failure_in(*untimed, Varied::nothing,
                       phrase("The fix depends on timing: it fails with longer delays or pauses."));
   }
 
-  Result<VerifyReport> verify(const Scenario& scenario) const {
+  Result<VerifyReport> verify(const Scenario& scenario, Varied varied) const {
     VerifyRequest request;
+    request.varied = varied;
     request.runs_max = static_cast<std::uint64_t>(std::max(challenge_.runs, graded_runs_min));
     request.states_max = states_max_of(challenge_);
     bool has_violation = false;  // one counterexample decides the grade
@@ -150,14 +151,17 @@ class FixGrader {
     return (100 * searches_done_ + 50 * runs / request.runs_max) / searches;
   }
 
-  std::optional<Grade> failure_in(const Scenario& scenario, Phrase reason_of_violation) {
-    const Result<VerifyReport> report = verify(scenario);
+  std::optional<Grade> failure_in(const Scenario& scenario, Varied varied,
+                                  Phrase reason_of_violation) {
+    const Result<VerifyReport> report = verify(scenario, varied);
     if (!report) return graded_as(Outcome::rejected, report.error());
     if (const VerifiedProperty* violated = first_violated_in(report.value())) {
       const FoundScenario& found = violated->counterexample->found;
       const auto state =
           std::find_if(found.properties.begin(), found.properties.end(),
                        [&](const PropertyState& one) { return one.name == violated->name; });
+      if (violated->counterexample->source == Counterexample::Source::variation)
+        reason_of_violation = phrase("The fix fails when the requests come at other times.");
       return failure_with(std::move(reason_of_violation), *state, found.scenario.setup);
     }
     for (const VerifiedProperty& property : report.value().properties) {

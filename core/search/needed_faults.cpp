@@ -17,6 +17,7 @@ namespace netsplit {
 namespace {
 
 constexpr std::uint64_t needed_faults_steps_max = 600'000;
+constexpr std::uint64_t tidied_steps_max = 1'000;
 // Moving the faults costs one run for each of them.
 constexpr std::size_t moved_faults_max = 12;
 
@@ -298,7 +299,11 @@ check::Shrunk shrink_counterexample(const Setup& own, const check::FaultRules* r
       is_minimal = shrinker.result().finished;
     };
     keep_needed_faults();
-    if (prescribes_steps(shrinker.best(), own)) return;
+    // Tidying a single fault is not worth hundreds of runs that each last for days.
+    const bool is_long_and_simple =
+        own.code.text != nullptr && shrinker.best().until_us > hours(6) &&
+        faults_in(shrinker.best(), own) <= 1 && shrinker.first_run().steps() > tidied_steps_max;
+    if (prescribes_steps(shrinker.best(), own) || is_long_and_simple) return;
     if (fuzz::tidy_finding(shrinker, own, rules, make_session, control) || own.code.text == nullptr)
       keep_needed_faults();
   };

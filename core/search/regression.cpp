@@ -57,6 +57,7 @@ class RegressionRunner {
     request.properties = {test_.property, "no_fault"};
     request.runs_max = regression_search_runs;
     request.states_max = regression_search_states;
+    request.varied = Varied::nothing;
     const Result<VerifyReport> report = verify_scenario(scenario, request, control_);
     if (!report) return report.failure();
     result_.runs += report.value().random.runs;

@@ -184,7 +184,10 @@ std::vector<SearchOption> search_options(VerifyRequest& request) {
                      "Seed of the random runs [default: 1]"),
           properties_row(
               request.properties,
-              "Verify only this property; may be repeated [default: every claimed property]")};
+              "Verify only this property; may be repeated [default: every claimed property]"),
+          flag_row("--robust", request.is_robust,
+                   "Also fail if a design holds as written, but not with another workload, such as "
+                   "a second call")};
 }
 
 std::string command_arguments(const std::vector<SearchOption>& options) {

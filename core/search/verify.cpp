@@ -14,6 +14,7 @@
 #include "core/run/node_semantics.h"
 #include "core/scenario/registry.h"
 #include "core/search/check_search.h"
+#include "core/search/variation_stage.h"
 #include "core/search/verify_findings.h"
 #include "core/search/verify_in_node.h"
 #include "core/search/verify_model_checks.h"
@@ -24,6 +25,7 @@ namespace {
 // The searches share the work in proportion to these weights.
 constexpr std::uint64_t random_weight = 65;
 constexpr std::uint64_t single_fault_lead_weight = 200;
+constexpr std::uint64_t variation_weight = 400;  // until the stage has used its part
 constexpr std::uint64_t timed_weight = 23;
 constexpr std::uint64_t untimed_weight = 12;
 // A proof that is within reach is worth more than further random runs.
@@ -127,6 +129,9 @@ class Verifier {
     // The scenario's own run comes first, and is repeated for each property that it violates.
     while (take_random_turn() && is_running()) exclude_decided();
     while (follow_long_run() && is_running()) exclude_decided();
+    variations_.emplace(findings_, report_, request_, *random_, control_);
+    variations_->try_start_times();
+    if (control_.deadline_ms) switched_ms_ = control_.elapsed_ms();
     single_faults_.emplace(random_->initial(), findings_.all_rules().front(), random_->activity(),
                            random_->judge(), control_);
     exclude_decided();
@@ -138,6 +143,9 @@ class Verifier {
           break;
         case Turn::single_faults:
           take_single_fault_turn();
+          break;
+        case Turn::variations:
+          charge(varying_, variations_->advance() * step_work());
           break;
         case Turn::timed: {
           const ProbeScope scope(&timed_probe_);
@@ -158,7 +166,7 @@ class Verifier {
   }
 
  private:
-  enum class Turn : std::uint8_t { single_faults, random, timed, untimed };
+  enum class Turn : std::uint8_t { single_faults, random, variations, timed, untimed };
   struct Account {
     std::uint64_t work = 0;
     std::int64_t elapsed_ms = 0;
@@ -208,6 +216,7 @@ class Verifier {
         untimed.has_work() && (!timed.has_work() || untimed_.position < timed_.position);
     const bool running = is_running();
     const bool has_lead = single_faults_lead();
+    if (are_variations_due(running, has_lead)) return Turn::variations;
     const Turn simulation =
         has_lead || are_single_faults_due() ? Turn::single_faults : Turn::random;
     const bool is_behind = simulation_.position < (is_untimed_due ? untimed_ : timed_).position;
@@ -225,6 +234,20 @@ class Verifier {
         std::any_of(report_.properties.begin(), report_.properties.end(), has_several_faults);
     if (running || seeks_single_fault) return simulation;
     return std::nullopt;
+  }
+
+  // The single faults show which variations the design could depend on. The later searches may
+  // reach further code, so the variations are planned once more when those are about to end.
+  bool are_variations_due(bool running, bool has_lead) {
+    if (running && has_lead && report_.single_faults.runs < sampled_runs_min) return false;
+    const bool is_late = !running || (control_.deadline_ms &&
+                                      4 * control_.elapsed_ms() >= 3 * *control_.deadline_ms);
+    if (variation_plans_ < (is_late ? 2 : 1)) {
+      variation_plans_ = is_late ? 2 : 1;
+      variations_->plan(exercised(coverage()));
+      varying_.position = simulation_.position;
+    }
+    return variations_->has_work() && (is_late || varying_.position <= simulation_.position);
   }
 
   // With a fixed amount of work, the stage makes fewer runs than the fuzzer.
@@ -263,10 +286,10 @@ class Verifier {
     }
   }
 
+  std::uint64_t step_work() const { return is_script() ? script_step_work : compiled_step_work; }
   template <class Report>
   std::uint64_t work_between(const Report& before, const Report& after) const {
-    const std::uint64_t step_work = is_script() ? script_step_work : compiled_step_work;
-    return (after.steps - before.steps) * step_work + (after.runs - before.runs) * run_work;
+    return (after.steps - before.steps) * step_work() + (after.runs - before.runs) * run_work;
   }
 
   // Copies what the simulated runs have shown into each property's record.
@@ -394,14 +417,7 @@ class Verifier {
     if (control_.deadline_ms) *control_.deadline_ms -= node_stage_->time_ms();
   }
 
-  void conclude() {
-    using Stop = VerifyReport::Stop;
-    report_.stop = is_decided()                ? Stop::decided
-                   : control_.is_cancelled()   ? Stop::cancelled
-                   : control_.is_out_of_time() ? Stop::time
-                                               : Stop::runs;
-    report_.single_faults = single_faults_->report();
-    const Session& initial = random_->initial();
+  fuzz::ScriptCoverage coverage() const {
     fuzz::ScriptCoverage coverage = random_->tally().coverage;
     coverage.merge(single_faults_->tally().coverage);
     coverage.merge(timed_probe_.coverage());
@@ -410,6 +426,27 @@ class Verifier {
     for (const auto& used : untimed_probe_.coverage().simplifications) {
       if (used.first.starts_with("constant ")) coverage.simplifications.insert(used);
     }
+    return coverage;
+  }
+
+  Exercised exercised(const fuzz::ScriptCoverage& coverage) const {
+    return {scenario_,
+            random_->initial(),
+            findings_.all_rules().front(),
+            coverage,
+            single_faults_->report().longest_us,
+            fuzz::affordable_fault_us(random_->activity())};
+  }
+
+  void conclude() {
+    using Stop = VerifyReport::Stop;
+    report_.stop = is_decided()                ? Stop::decided
+                   : control_.is_cancelled()   ? Stop::cancelled
+                   : control_.is_out_of_time() ? Stop::time
+                                               : Stop::runs;
+    report_.single_faults = single_faults_->report();
+    const Session& initial = random_->initial();
+    const fuzz::ScriptCoverage coverage = this->coverage();
     report_.handlers_not_run = fuzz::handlers_not_in(coverage, initial.protocol());
     for (std::size_t i = 0; i < initial.properties().size(); ++i) {
       const std::string_view name = initial.properties()[i].name;
@@ -417,14 +454,9 @@ class Verifier {
           single_faults_->tally().properties[i].runs == 0)
         report_.not_reached.emplace_back(name);
     }
-    const Exercised exercised{scenario_,
-                              initial,
-                              findings_.all_rules().front(),
-                              coverage,
-                              report_.single_faults.longest_us,
-                              fuzz::affordable_fault_us(random_->activity())};
+    const Exercised exercised = this->exercised(coverage);
     report_.calls = tried_calls(exercised);
-    report_.untried = untried_conditions(exercised);
+    variations_->conclude(exercised);
     for (VerifiedProperty& property : report_.properties) {
       property.stop = report_.stop;
       if (!property.obstacle.empty()) continue;
@@ -456,6 +488,9 @@ class Verifier {
   fuzz::CheckProbe untimed_probe_;
   std::uint64_t lead_steps_ = 0;
   Account simulation_;  // the single faults and the random runs
+  std::optional<VariationStage> variations_;
+  int variation_plans_ = 0;
+  Account varying_{.weight = variation_weight};
   Account timed_{.free_work = 2 * head_start_work};
   Account untimed_{.free_work = head_start_work};
   std::optional<Account> simplifying_since_;
@@ -485,6 +520,15 @@ RunVerdict VerifyReport::verdict() const {
     if (property.status() == VerifiedProperty::Status::not_tested) verdict = RunVerdict::undecided;
   }
   return verdict;
+}
+
+RunVerdict VerifyReport::verdict(const VerifyRequest& request) const {
+  const auto fails = [](const TriedVariation& one) {
+    return one.violated && one.consequence == Variation::Consequence::workload;
+  };
+  return request.is_robust && std::any_of(variations.begin(), variations.end(), fails)
+             ? RunVerdict::not_as_expected
+             : verdict();
 }
 
 Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyRequest& request,

@@ -15,7 +15,9 @@
 #include "core/fuzz/single_fault_stage.h"
 #include "core/search/evidence.h"
 #include "core/search/headless_run.h"
+#include "core/search/variation.h"
 #include "core/search/verify_gaps.h"
+#include "core/search/workload_variations.h"
 
 namespace netsplit {
 
@@ -29,7 +31,10 @@ struct VerifyRequest {
   bool explains_every_message = false;
   std::string file = {};                // the name of the script, for explanations
   std::uint32_t forced_reductions = 0;  // for tests; see TimedReductions::forced
-  FIELDS(properties, seed, runs_max, states_max, explains_every_message, file, forced_reductions)
+  Varied varied = Varied::unstated;
+  bool is_robust = false;  // a failure with another workload counts like a violation
+  FIELDS(properties, seed, runs_max, states_max, explains_every_message, file, forced_reductions,
+         varied, is_robust)
 };
 
 struct VerifiedProperty : Evidence {
@@ -43,14 +48,34 @@ struct VerifiedProperty : Evidence {
   bool fails() const { return counterexample && !is_violation_expected; }
 };
 
+struct TriedVariation : Variation {
+  enum class Status : std::uint8_t {
+    failed,
+    passed,      // in a sample of runs
+    irrelevant,  // no run can depend on it
+    throws,      // so it does not apply
+    not_tried,   // or in too few runs
+    fixed,       // by the scenario, or by a part
+  };
+  Status status{};
+  std::optional<VerifiedProperty> violated;
+  std::uint64_t case_count = 0;  // of those that have passed without faults
+  std::uint64_t runs = 0;        // with faults
+  bool has_all_faults = false;   // the single faults of one case have passed
+  std::int64_t found_ms = 0;     // 0 without a time limit
+};
+
 struct VerifyReport {
   using Stop = VerifyStop;
   std::vector<VerifiedProperty> properties;
   fuzz::Report random;
   fuzz::SingleFaultReport single_faults;
-  // These four describe all searches together.
+  std::vector<TriedVariation> variations;
+  std::int64_t varying_ms = 0;  // 0 without a time limit
+  bool has_clients = false;     // of a design with parts
+  // These four describe all searches of the scenario as it is written.
+  bool reads_clock = false;
   std::vector<TriedCall> calls;
-  std::vector<Untried> untried;
   std::vector<fuzz::Handler> handlers_not_run;
   std::vector<std::string> not_reached;
   std::uint64_t states = 0;   // that the model checkers visited
@@ -67,6 +92,8 @@ struct VerifyReport {
 
   bool may_have_proofs() const { return withdrawals.size() < 2; }
   RunVerdict verdict() const;
+  // The same, except that a robust request also fails with another workload.
+  RunVerdict verdict(const VerifyRequest& request) const;
 };
 
 // Called often on the calling thread. Only the counts and the violations are filled in.

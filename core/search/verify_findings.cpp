@@ -10,10 +10,12 @@
 #include "core/base/assert.h"
 #include "core/faults/fault_entries.h"
 #include "core/fuzz/shrink_finding.h"
+#include "core/run/design_info.h"
 #include "core/run/faulty_property.h"
 #include "core/scenario/registry.h"
 #include "core/search/check_search.h"
 #include "core/search/fault_address.h"
+#include "core/search/run_differences.h"
 
 namespace netsplit {
 namespace {
@@ -74,6 +76,19 @@ VerifyFindings::VerifyFindings(const Scenario& scenario, VerifyReport& report,
     }
   }
   rules_.emplace_back(std::move(others), scenario.setup);
+}
+
+VerifyFindings VerifyFindings::for_variation(const Scenario& varied, VerifyReport& report) const {
+  VerifyFindings findings(varied, report, {}, on_shrink_, explain_);
+  findings.control_ = control_;
+  return findings;
+}
+
+void VerifyFindings::adopt(VerifiedProperty& property, Counterexample counterexample) {
+  if (property.counterexample && property.counterexample->faults <= counterexample.faults) return;
+  property.proof.reset();  // it was about another start time, and is not wrong
+  property.counterexample = std::move(counterexample);
+  simplifiable_.erase(&property);
 }
 
 VerifiedProperty* VerifyFindings::find(std::string_view name) {
@@ -237,7 +252,11 @@ void VerifyFindings::withdraw_proofs(Phrase why) {
 void VerifyFindings::describe_steps(const VerifiedProperty& property,
                                     Counterexample& counterexample) const {
   const Setup& run = counterexample.found.scenario.setup;
-  counterexample.explanation = explain_run(*make_session(run).value(), property.name, explain_);
+  const std::unique_ptr<Session> initial = make_session(run).value();
+  counterexample.explanation = explain_run(*initial, property.name, explain_);
+  const DesignInfo* design = initial->protocol().design;
+  if (design != nullptr && !design->parts.empty())
+    counterexample.workload = run_differences(scenario_, run);
   counterexample.remark = {};
   const Setup& own = scenario_.setup;
   const auto is_injected = [&](const Input& entry) {

@@ -18,6 +18,9 @@ class VerifyFindings {
   VerifyFindings(const Scenario& scenario, VerifyReport& report, const SearchControl& control,
                  check::OnShrink on_shrink, ExplainOptions explain = {});
 
+  // The findings of a variation, with the same limits. Its arguments must outlive the result.
+  VerifyFindings for_variation(const Scenario& varied, VerifyReport& report) const;
+
   const Scenario& scenario() const { return scenario_; }
   std::vector<VerifiedProperty>& properties() { return report_.properties; }
   VerifiedProperty* find(std::string_view name);
@@ -32,6 +35,8 @@ class VerifyFindings {
   // the search is stopped before that is known. The run is then judged against all other
   // properties.
   bool offer(VerifiedProperty& property, Setup run, Counterexample::Source source);
+  // Keeps the simpler of the present counterexample and this one, which has other start times.
+  void adopt(VerifiedProperty& property, Counterexample counterexample);
   // Keeps the stronger of this proof and the property's present one.
   void offer(VerifiedProperty& property, Proof proof) const;
   // The model checkers then start again, or give up if they have already done so.

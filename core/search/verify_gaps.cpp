@@ -69,96 +69,6 @@ std::map<CallOutcome, bool> outcomes_of(const fuzz::ScriptCoverage::Call& call,
   return outcomes;
 }
 
-// A script's own faultModel replaces the options of design() that would change the default model.
-bool has_own_fault_model(const Exercised& exercised) {
-  return design_of(exercised).parts.empty() ||
-         SourceTokens(*exercised.scenario.setup.code.text).find("faultModel") != nullptr;
-}
-
-std::string longer_fault_setting(const Exercised& exercised, Time length_us) {
-  const std::string length = "\"" + format_duration(length_us) + "\"";
-  return has_own_fault_model(exercised)
-             ? "faultModel: { reorder: { maxDuration: " + length + " }, … }"
-             : "design(…, { longestFault: " + length + " })";
-}
-
-void add_untried_expiries(const Exercised& exercised, std::vector<Untried>& untried) {
-  const Session& run = exercised.initial;
-  const Time fault_us = exercised.longest_fault_us;
-  std::map<NodeId, Time> longest_us;
-  for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
-    if (length_us >= fault_us)
-      longest_us[timer.first] = std::max(longest_us[timer.first], length_us);
-  }
-  for (const auto& [node, length_us] : longest_us) {
-    const std::vector<Phrase> timer{format_duration(length_us), run.node_name(node)};
-    if (length_us < exercised.affordable_fault_us) {
-      untried.push_back({Untried::Kind::expiry,
-                         phrase("a fault that outlasts the {} expiry in {}", timer),
-                         longer_fault_setting(exercised, 2 * length_us)});
-      continue;
-    }
-    const Time shorter_us = std::clamp(fault_us / 2, seconds(1), seconds(30));
-    untried.push_back({Untried::Kind::expiry,
-                       phrase("the {} timer in {}, which is too long to search; shorten it", timer),
-                       "\"" + format_duration(shorter_us) + "\""});
-  }
-  // A deadline that is stored as data sets no timer, so its length is unknown.
-  if (longest_us.empty() && !exercised.coverage.wall_clock_readers.empty() && fault_us > 0 &&
-      fault_us < std::min(hours(1), exercised.affordable_fault_us)) {
-    untried.push_back({Untried::Kind::expiry,
-                       phrase("a fault of over {}, in case the code stores a longer deadline",
-                              {format_duration(fault_us)}),
-                       longer_fault_setting(exercised, hours(1))});
-  }
-}
-
-// Something that a real system does and its part does not. The part reports the name with
-// noteSimplification() when a run depends on the difference.
-struct Simplification {
-  std::string_view name;
-  Phrase what;
-  std::string_view option = {};  // that removes the simplification
-  bool affects_safety = true;    // false if the real system only drops work
-};
-
-std::vector<Simplification> simplifications_of(const std::string& node) {
-  return {
-      {"row order", phrase("rows of {} in another order than by id", {node}), "rowOrder: \"any\""},
-      {"durable commit",
-       phrase("a crash of {} that loses commits, as with synchronous_commit = off", {node})},
-      {"fenced primary", phrase("an old primary of {} that serves after a failover", {node})},
-      {"cache failover", phrase("a failover of {} that loses its latest writes", {node})},
-      {"whole batch", phrase("a batch of {} that arrives in several parts", {node}),
-       "splits: true"},
-      {"queue retention",
-       phrase("a message that outlasts the retention period of {}", {node}),
-       {},
-       false},
-      {"endless webhook", phrase("a webhook that {} stops repeating", {node}), "webhookAttempts: 2",
-       false},
-      {"fixed uuid",
-       phrase("other values of the UUIDs from {}, in case the code sorts or parses them", {node})},
-      {"idempotent email", phrase("a provider behind {} that ignores idempotency keys", {node})},
-  };
-}
-
-void add_simplifications(const Exercised& exercised, std::vector<Untried>& untried) {
-  const auto& properties = exercised.initial.properties();
-  const bool has_liveness = std::any_of(properties.begin(), properties.end(), [](const auto& one) {
-    return one.kind == PropertyKind::finally;
-  });
-  for (const auto& [name, node] : exercised.coverage.simplifications) {
-    if (node == nobody) continue;
-    for (const Simplification& one : simplifications_of(exercised.initial.node_name(node))) {
-      if (one.name != name || (!one.affects_safety && !has_liveness)) continue;
-      const std::string option(one.option);
-      untried.push_back({Untried::Kind::simplification, one.what,
-                         option.empty() ? "" : ".with({ " + option + " })"});
-    }
-  }
-}
-
 // A saved array, Map or Set comes back as a copy, which is not identical to the constant that it
 // was in Node.js. core/script/interpreter/mistakes.cpp reports both halves of this condition.
 bool may_have_compared_saved_constant(const fuzz::ScriptCoverage& coverage) {
@@ -167,33 +77,6 @@ bool may_have_compared_saved_constant(const fuzz::ScriptCoverage& coverage) {
                        [&](const auto& one) { return one.first == name; });
   };
   return has("constant saved") && has("constant compared");
-}
-
-bool clocks_always_agree(const Exercised& exercised) {
-  const Setup& setup = exercised.scenario.setup;
-  const auto is_skewed = [](const NodeGroup& group) {
-    return group.clock.drift_ppm != 0 || group.clock.offset_us != 0;
-  };
-  const auto moves_clock = [](const Input& entry) {
-    return entry.action == Action::clock_step || entry.action == Action::clock_drift;
-  };
-  const check::FaultSet clock_kinds = set_of(FaultKind::clock_step, FaultKind::clock_drift);
-  return (possible_kinds(exercised.rules) & clock_kinds) == 0 &&
-         std::none_of(setup.nodes.begin(), setup.nodes.end(), is_skewed) &&
-         std::none_of(setup.script.begin(), setup.script.end(), moves_clock);
-}
-
-// A read cannot fail with a server error.
-bool was_asked_for_effect(const Exercised& exercised, NodeId provider) {
-  const std::vector<std::string>& reads =
-      design_of(exercised).part_of(exercised.initial.node_role(provider))->reads;
-  for (const auto& [site, call] : exercised.coverage.calls) {
-    if (std::count(reads.begin(), reads.end(), site.second) > 0) continue;
-    for (const auto& [caller, callee] : call.routes) {
-      if (callee == provider) return true;
-    }
-  }
-  return false;
 }
 
 // Without requests, a protocol may still do all its work by itself, as in a leader election.
@@ -272,37 +155,6 @@ std::vector<TriedCall> tried_calls(const Exercised& exercised) {
     calls.back().outcomes = outcomes_of(call, exercised.rules);
   }
   return calls;
-}
-
-std::vector<Untried> untried_conditions(const Exercised& exercised) {
-  using Part = DesignInfo::Part;
-  std::vector<Untried> untried;
-  if (!exercised.coverage.wall_clock_readers.empty() && clocks_always_agree(exercised)) {
-    untried.push_back({Untried::Kind::clock_skew, phrase("clock skew; all clocks agreed"),
-                       has_own_fault_model(exercised)
-                           ? "faultModel: { clockStep: { maxDuration: \"5s\" }, … }"
-                           : "design(…, { clockSkew: \"5s\" })"});
-  }
-  if (design_of(exercised).parts.empty()) return untried;
-  add_untried_expiries(exercised, untried);
-  if (has_exact_latencies(exercised.scenario.setup, exercised.rules)) {
-    untried.push_back({Untried::Kind::jitter, phrase("jitter or a delayed message"),
-                       "faultModel: { reorder: true, … }"});
-  }
-  for (const NodeId provider : parts_where(exercised, &Part::never_fails)) {
-    if (!was_asked_for_effect(exercised, provider)) continue;
-    untried.push_back({Untried::Kind::server_error,
-                       phrase("a server error from {}", {exercised.initial.node_name(provider)}),
-                       ".with({ errors: true })"});
-  }
-  const std::vector<NodeId> clients = parts_where(exercised, &Part::is_client);
-  if (clients.size() == 1 && parts_where(exercised, &Part::submits_twice).empty()) {
-    untried.push_back({Untried::Kind::second_client,
-                       phrase("a second client (selectors then get an array of clients)"),
-                       exercised.initial.node_name(clients.front()) + ": [Client.with(…), 2]"});
-  }
-  add_simplifications(exercised, untried);
-  return untried;
 }
 
 Phrase why_vacuous(const Exercised& exercised, std::size_t property) {

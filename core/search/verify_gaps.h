@@ -22,21 +22,6 @@ struct TriedCall {
   std::map<fuzz::CallOutcome, bool> outcomes = {};
 };
 
-// Something that can happen to this design in reality, but that its scenario or a part rules out.
-struct Untried {
-  enum class Kind : std::uint8_t {
-    expiry,
-    clock_skew,
-    server_error,
-    second_client,
-    jitter,
-    simplification
-  };
-  Kind kind{};
-  Phrase what;
-  std::string setting;  // the code that would try it; empty if there is none
-};
-
 struct Exercised {
   const Scenario& scenario;
   const Session& initial;
@@ -51,7 +36,6 @@ Phrase line_phrase(const Setup& setup, std::int64_t offset);
 
 // In the order of the source.
 std::vector<TriedCall> tried_calls(const Exercised& exercised);
-std::vector<Untried> untried_conditions(const Exercised& exercised);
 // Why the property with this index had nothing to check, and what to change; otherwise empty.
 Phrase why_vacuous(const Exercised& exercised, std::size_t property);
 

@@ -72,6 +72,7 @@ void NodeStage::explain_violation(VerifiedProperty& property) const {
 Result<VerifyReport> NodeStage::verify_again(std::vector<std::string> properties) const {
   VerifyRequest again = request_;
   again.properties = std::move(properties);
+  again.varied = Varied::nothing;
   if (own_run_.causes.empty() && again.runs_max != UINT64_MAX)
     again.runs_max =
         std::min(again.runs_max, std::max(node_runs_min, again.runs_max / node_share_divisor));

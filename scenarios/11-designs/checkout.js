@@ -26,6 +26,11 @@ export const scenario = design({
   shop: Shop, cache: Cache, payments: Payments,
 });
 
+/** @type {Properties} */
 export const always = {
-  chargedOnce: atMostOnce(({ payments }) => payments.charged),
+  chargedAtMostOnce: atMostOnce(({ payments }) => payments.charged),
+  confirmedOrdersAreCharged({ parts: { customer, payments } }) {
+    const order = customer.confirmed.find((n) => !payments.charged.includes(n));
+    if (order) return `Order ${order} was confirmed, but never charged.`;
+  },
 };

@@ -52,5 +52,15 @@ export const scenario = design({
   payments: Payments,
 });
 
-export const always = { chargedAtMostOnce: atMostOnce(({ payments }) => payments.charged) };
-export const sentences = { chargedAtMostOnce: "The card is charged at most once." };
+/** @type {Properties} */
+export const always = {
+  chargedAtMostOnce: atMostOnce(({ payments }) => payments.charged),
+  lowBalanceIsRecharged({ parts: { usage, payments } }) {
+    if (usage.confirmed.length > 0 && payments.charged.length === 0)
+      return "A check succeeded, but the card was never charged.";
+  },
+};
+export const sentences = {
+  chargedAtMostOnce: "The card is charged at most once.",
+  lowBalanceIsRecharged: "A check succeeds only after the card was charged.",
+};

@@ -43,8 +43,16 @@ export const scenario = design({
   db: Database.with({ tables: { stock: [{ id: "lamp", left: 1 }] } }),
 });
 
+/** @type {Properties} */
 export const always = {
   neverOversold: neverNegative(({ db }) => db.row("stock", "lamp").left,
     "The shop has sold more items than it had."),
+  soldItemsLeaveStock({ parts: { customer, db } }) {
+    const sold = customer.filter((one) => one.confirmed.length > 0).length;
+    if (db.row("stock", "lamp").left > 1 - sold) return "A sold item is still in stock.";
+  },
 };
-export const sentences = { neverOversold: "The stock never becomes negative." };
+export const sentences = {
+  neverOversold: "The stock never becomes negative.",
+  soldItemsLeaveStock: "Each confirmed purchase takes an item from the stock.",
+};

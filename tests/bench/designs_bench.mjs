@@ -8,8 +8,8 @@ import { parseArgs } from 'node:util';
 
 const usage = `Usage: node tests/bench/designs_bench.mjs PROGRAM [OPTION…]
   --baseline PROGRAM  Measure this program too, and compare the two
-  --rows LIST         Measure only these rows [default: corpus,clients,runs,calls,traffic,link]
-  --designs TEXT      In the first three rows, use only the designs whose name contains TEXT
+  --rows LIST         Measure only these rows [default: corpus,clients,workloads,runs,calls,traffic,link]
+  --designs TEXT      In the first four rows, use only the designs whose name contains TEXT
   --repeat N          Take the median of N timings in the rows calls and link [default: 3]
   --cap N             Stop a process after N seconds of CPU time [default: 120]`;
 
@@ -90,15 +90,24 @@ function proof_of({ name, status, exhaustive }) {
   return { name, faults: faults ?? Infinity, until_us: until_us ?? Infinity, text };
 }
 
+/** @type {(report: any) => any} */
+const failed_variation = (report) =>
+  report.variations.find((/** @type {any} */ one) => one.violated && one.consequence !== 'assumption');
+
 /** @type {(files: string[]) => number[][]} For each program and design, the faults for which every property holds. */
 function proved_faults(files) {
   let peak_megabytes = 0;
   let audit_share = 0;
+  let variations_ms = 0;
+  /** @type {string[]} */
+  const amber = [];
   const by_design = files.map((file) => {
     const results = programs.map((program) => measure(program, ['verify', file]));
     if (results.some(({ report }) => !report)) refuse('verify reached the cap.');
     peak_megabytes = Math.max(peak_megabytes, results[0].megabytes);
     audit_share = Math.max(audit_share, results[0].report.audit.ms / 1000 / results[0].elapsed);
+    variations_ms = Math.max(variations_ms, results[0].report.variations_ms);
+    if (failed_variation(results[0].report)?.consequence === 'workload') amber.push(basename(file));
     print(basename(file), results.map(({ seconds, megabytes }) => `${seconds.toFixed(1)} s, ${megabytes.toFixed(0)} MB`));
     /** @type {Proof[][]} */
     const proofs = results.map(({ report }) =>
@@ -113,6 +122,9 @@ function proved_faults(files) {
   });
   print('largest share of the audit', [`${(100 * audit_share).toFixed(1)}% of the time`]);
   print_goal('a tenth for the audit', audit_share <= 0.1);
+  print('longest time for the variations', [`${(variations_ms / 1000).toFixed(2)} s`]);
+  print_goal('a fifth of the ten seconds', variations_ms < 2050);
+  print('fail with another workload', [amber.join(', ') || 'none']);
   print_goal('under 1 GB', peak_megabytes < 1000);
   return programs.map((_, index) => by_design.map((faults) => faults[index]));
 }
@@ -123,13 +135,25 @@ function corpus() {
   const [one, two] = [1, 2].map((least) => proved.map((list) => list.filter((faults) => faults >= least).length));
   print('designs that hold for one fault', one.map((count) => `${count} of ${files.length}`));
   print('designs that hold for two faults', two.map((count) => `${count} of ${files.length}`));
-  print_goal('9 for one fault', one[0] >= 9);
+  print_goal('all for one fault', one[0] === files.length);
   print_goal('6 for two faults', two[0] >= 6);
 }
 
 function clients() {
   const [proved] = proved_faults(designs_in('scale', '-clients.js'));
   print_goal('both for three faults', proved.filter((faults) => faults >= 3).length >= 2);
+}
+
+// On one thread, the time of a finding is its CPU time. A design that holds as written goes on to
+// look for a proof.
+function workloads() {
+  const seconds = designs_in('workloads', '.js').map((file) => {
+    const { report, seconds: total } = measure(programs[0], ['verify', file, '--threads', '1']);
+    const found = (failed_variation(report)?.found_ms ?? Infinity) / 1000;
+    print(basename(file), [`found after ${found.toFixed(2)} s`, `${total.toFixed(1)} s in all`]);
+    return found;
+  });
+  print_goal('each within 2 s', Math.max(...seconds) <= 2);
 }
 
 // Two versions of the fuzzer may make runs of different lengths, so the table also shows the steps.
@@ -208,6 +232,7 @@ function link() {
 const rows = [
   { measure_row: corpus, title: 'Faults proved: the corpus' },
   { measure_row: clients, title: 'Faults proved: several clients' },
+  { measure_row: workloads, title: 'CPU time of a bug in another workload' },
   { measure_row: runs, title: 'Random runs in a second of CPU time' },
   { measure_row: calls, title: 'CPU time of many calls' },
   { measure_row: traffic, title: 'CPU time of traffic' },

@@ -1,8 +1,9 @@
 // Measures how often `netsplit verify` passes a broken design. README.md describes the method.
-import { renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { all_mutants, labels_file, read_labels, verify } from './mutants.mjs';
 import { operator_names } from './mutation_operators.mjs';
+import { oracle_workloads, with_random_clients } from './second_oracle.mjs';
 
 const usage = `Usage: node tests/designs/false_passes.mjs PROGRAM [OPTION…]
   --count N      Use the first N mutants [default: 100]
@@ -56,10 +57,35 @@ async function first_search(mutant) {
 
 async function deep_search(mutant) {
   const stored = labels[mutant.id];
-  if (stored.label === 'killed' || stored.deep_budget) return;
+  if (['killed', 'amber'].includes(stored.label) || stored.deep_budget) return;
   const { label, property } = await verify(options.program, mutant, [...budget(deep_factor), '--seed', deep_seed]);
   const miss = label === 'killed' && { label: 'missed', property };
   store(mutant, { ...stored, ...miss, deep_budget: budget(deep_factor).join(' ') });
+}
+
+const oracle_budget = ['--seed', 3, ...budget(2)];
+const verify_with_clients = (id, source, factor) =>
+  verify(options.program, { id, source: with_random_clients(source, factor) }, oracle_budget);
+
+async function workload_of(file) {
+  for (const factor of oracle_workloads) {
+    const { label } = await verify_with_clients(file, readFileSync(file, 'utf8'), factor);
+    if (label === 'survived' || label === 'amber') return factor;
+  }
+  return 0;
+}
+
+const workloads = new Map();
+
+// An exception under another workload is not the mutant's fault.
+async function oracle_search(mutant) {
+  const stored = labels[mutant.id];
+  if (stored.label === 'killed' || stored.oracle) return;
+  if (!workloads.has(mutant.file)) workloads.set(mutant.file, workload_of(mutant.file));
+  const factor = await workloads.get(mutant.file);
+  const found = factor > 0 && await verify_with_clients(mutant.id, mutant.source, factor);
+  const is_violated = found.label === 'killed' && found.property !== 'no_fault';
+  store(mutant, { ...stored, oracle: !found ? 'none' : is_violated ? 'violated' : 'passed', oracle_calls: factor });
 }
 
 async function in_parallel(mutants, search) {
@@ -72,11 +98,16 @@ async function in_parallel(mutants, search) {
 function print_counts(mutants) {
   const labelled = (some, label) => some.filter(({ id }) => labels[id].label === label);
   const counts = (some) => Object.fromEntries(
-    ['killed', 'not tested', 'survived', 'missed'].map((label) => [label, labelled(some, label).length]));
+    ['killed', 'amber', 'not tested', 'survived', 'missed'].map((label) => [label, labelled(some, label).length]));
   const rows = operator_names.map((name) => [name, counts(mutants.filter(({ operator }) => operator === name))]);
   console.table({ ...Object.fromEntries(rows), total: counts(mutants) });
   const errors = labelled(mutants, 'killed').filter(({ id }) => labels[id].property === 'no_fault');
   console.log(`Killed only by an exception in a handler: ${errors.length}`);
+  const passed = [...labelled(mutants, 'survived'), ...labelled(mutants, 'missed')];
+  const judged = passed.filter(({ id }) => labels[id].oracle !== 'none');
+  const false_passes = judged.filter(({ id }) => labels[id].oracle === 'violated');
+  console.log(`False passes against the second oracle: ${false_passes.length} of ${judged.length}`);
+  for (const { id } of false_passes) console.log(`Missed with random clients: ${id}`);
   for (const { id } of labelled(mutants, 'missed')) {
     console.log(`Missed: ${id} violates ${labels[id].property}`);
     process.exitCode = 1;
@@ -90,5 +121,6 @@ if (options.show) {
   const mutants = all_mutants().slice(0, options.count);
   await in_parallel(mutants, first_search);
   await in_parallel(mutants, deep_search);
+  await in_parallel(mutants, oracle_search);
   print_counts(mutants);
 }

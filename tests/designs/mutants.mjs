@@ -17,7 +17,7 @@ export function all_mutants() {
   const files_in = (folder) => readdirSync(here(folder)).map((name) => `${folder}/${name}`);
   const designs = [...files_in('corpus').filter((file) => file.endsWith('-fixed.js')), ...files_in('correct')];
   const shuffled = designs.flatMap((file) => mutants_of(readFileSync(here(file), 'utf8')).map(
-    ({ operator, place, source }) => ({ id: `${file}:${place}:${operator}`, operator, source, hash: hash_of(source) })))
+    ({ operator, place, source }) => ({ id: `${file}:${place}:${operator}`, file: here(file), operator, source, hash: hash_of(source) })))
     .sort((a, b) => hash_of(a.id) < hash_of(b.id) ? -1 : 1);
   return operator_names
     .flatMap((name) => shuffled.filter(({ operator }) => operator === name).map((mutant, turn) => ({ mutant, turn })))
@@ -26,14 +26,18 @@ export function all_mutants() {
 
 const label_by_status = { 0: 'survived', 1: 'killed', 3: 'not tested' };
 
-// Resolves to { label, property }, where `property` is the first violated property.
+// Resolves to { label, property }, where `property` is the first violated property. A mutant that
+// fails only with another workload is "amber".
 export function verify(program, mutant, options) {
   return new Promise((resolve, reject) => {
     const words = ['verify', '-', '--json', '--threads', '1', ...options.map(String)];
     const child = execFile(program, words, { maxBuffer: Infinity }, (error, stdout) => {
       const label = label_by_status[error ? error.code : 0];
       if (!label) return reject(new Error(`${mutant.id}: ${error.message}`));
-      const violated = JSON.parse(stdout).properties.find(({ status }) => status === 'violated');
+      const { properties, variations } = JSON.parse(stdout);
+      const violated = properties.find(({ status }) => status === 'violated');
+      const amber = variations.find((one) => one.violated && one.consequence === 'workload');
+      if (label === 'survived' && amber) return resolve({ label: 'amber', property: amber.violated.name });
       resolve({ label, property: violated?.name });
     });
     child.stdin.end(mutant.source);

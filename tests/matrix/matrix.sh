@@ -120,7 +120,7 @@ matrix_fixes() {
 # The tests run directly, because they exceed ctest's time limit.
 matrix_proofs() {
   build dev --target netsplit doctests-quick
-  NETSPLIT_DESIGNS=200 build/dev/doctests/doctests-quick --test-case='design reductions: *,proof audit: *'
+  NETSPLIT_DESIGNS=200 build/dev/doctests/doctests-quick --test-case='design reductions: *,proof audit: *,variations: *'
   (cd tests/designs && cmake -D NPM=npm -P ../../cmake/npm_ci.cmake)
   NETSPLIT_REWRITES=8 NETSPLIT=$PWD/build/dev/netsplit node tests/designs/rewrites_test.mjs
 }

@@ -81,7 +81,7 @@ TEST_CASE("design: Verify opens the finding, which stays through edits until the
   CHECK(designer.draws("Not verified yet"));
   designer.clicks("check");
   CHECK(designer.design("replay") == "as_found");
-  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+  CHECK(designer.seen()["sequence"]["property"] == "charged_at_most_once");
   const std::int64_t charge = line_of(checkout(), "await payments.charge");
   CHECK(designer.marks("fault", charge));
 
@@ -89,7 +89,7 @@ TEST_CASE("design: Verify opens the finding, which stays through edits until the
   REQUIRE(designer.app->change_code("// a comment\n" + checkout(), CodeChange::typed));
   designer.frames();
   CHECK(designer.draws("Replaying the run"));
-  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+  CHECK(designer.seen()["sequence"]["property"] == "charged_at_most_once");
   CHECK(designer.marks("fault", charge + 1));
   designer.settle();
   CHECK(designer.design("replay") == "still_fails");
@@ -108,8 +108,10 @@ TEST_CASE("design: Verify opens the finding, which stays through edits until the
   designer.clicks("check");
   CHECK(designer.design("shows") == "verdict");
   CHECK(designer.design("verdict") == "current");
-  CHECK(designer.draws("What was not tried"));
-  CHECK(designer.draws("The design has one client"));
+  CHECK(designer.draws("You are done"));
+  CHECK_FALSE(designer.draws("What was tried"));
+  designer.clicks("design:details");
+  CHECK(designer.draws("What was tried"));
   CHECK_FALSE(designer.draws("Search longer"));
   CHECK(designer.marks("tried", charge));
 
@@ -118,7 +120,7 @@ TEST_CASE("design: Verify opens the finding, which stays through edits until the
   CHECK_FALSE(designer.marks("tried", charge));
   designer.types(checkout());
   CHECK(designer.design("shows") == "steps");
-  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+  CHECK(designer.seen()["sequence"]["property"] == "charged_at_most_once");
 }
 
 TEST_CASE("design: a wrong fix still fails, and code that no longer charges does not pass") {
@@ -128,8 +130,53 @@ TEST_CASE("design: a wrong fix still fails, and code that no longer charges does
                           "payments.charge(order, 50, { idempotencyKey: ctx.uniqueId() })"));
   CHECK(designer.design("replay") == "still_fails");
   designer.types(replaced(checkout(), "await payments.charge(order, 50)", "true"));
+  CHECK(designer.design("replay") == "still_fails");
+  CHECK(designer.seen()["sequence"]["property"] == "confirmed_orders_are_charged");
+  designer.types(replaced(checkout(), "const paid = await payments.charge(order, 50)",
+                          "const paid = true; throw new Failure('closed')"));
   CHECK(designer.design("replay") == "no_longer_applies");
   CHECK(designer.draws("The run no longer applies"));
+}
+
+TEST_CASE("design: a variation's run opens like a finding, and does not put the verdict in doubt") {
+  Designer designer;
+  const std::string one_key =
+      replaced(checkout(), "payments.charge(order, 50)",
+               "payments.charge(order, 50, { idempotencyKey: 1 }).catch((failure) => {"
+               " if (failure.unknown) throw failure; return true; })");
+  designer.types(one_key);
+  designer.clicks("check");
+  CHECK(designer.design("shows") == "verdict");
+  CHECK(designer.draws("You are not done"));
+  designer.clicks("check.open.3");
+  CHECK(designer.seen()["sequence"]["property"] == "confirmed_orders_are_charged");
+  CHECK(designer.draws("There is a further call"));
+  designer.clicks("design:verdict");
+  CHECK(designer.draws("You are not done"));
+
+  designer.types(replaced(one_key, "Client.with({", "Client.with({ calls: 1,"));
+  CHECK(designer.design("replay") == "no_longer_applies");
+  designer.clicks("check");
+  CHECK(designer.draws("You are done"));
+}
+
+TEST_CASE("design: a finding marks the service's racing read, and not the client's call") {
+  Designer designer;
+  const std::string source = R"(import { Client, Database, design } from "netsplit/parts";
+export class App {
+  async Add(ctx) {
+    const { n } = await ctx.parts.db.get("t", 1);
+    await ctx.parts.db.update("t", 1, { n: n + 1 });
+  }
+}
+export const scenario = design({ app: App, db: Database.with({ tables: { t: [{ id: 1, n: 0 }] } }),
+  user: Client.with({ calls: 2, every: "1ms", call: ({ app }) => app.Add({}) }) });
+export const always = { counted: ({ parts: { db, user } }) => db.row("t", 1).n >= user.confirmed.length };
+)";
+  designer.types(source);
+  designer.clicks("check");
+  CHECK(designer.marks("fault", line_of(source, "db.get")));
+  CHECK_FALSE(designer.marks("fault", line_of(source, "app.Add")));
 }
 
 TEST_CASE("design: a sampled pass offers a longer search") {
@@ -147,9 +194,10 @@ export const always = {
   positive({ parts }) { if (parts.clock.last < 0) return "The time is negative."; },
 };)");
   designer.clicks("check");
-  CHECK(designer.draws("This is not a proof"));
+  CHECK(designer.draws("it has no proof"));
   CHECK_FALSE(designer.draws("The design has one client"));
   designer.clicks("design:longer");
+  designer.clicks("design:details");
   CHECK(designer.draws(" in 4.0 s"));
 }
 
@@ -165,13 +213,13 @@ TEST_CASE("design: a typo neither hides nor replaces the finding") {
     CAPTURE(typo);
     designer.types(typo);
     designer.clicks("check");
-    CHECK(designer.design("finding") == "charged_once");
+    CHECK(designer.design("finding") == "charged_at_most_once");
     designer.types(checkout() + "\n");
     CHECK(designer.design("replay") == "still_fails");
   }
   designer.types(replaced(checkout(), "const saved", "const savd"));
   CHECK(designer.draws("The code has an error"));
-  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+  CHECK(designer.seen()["sequence"]["property"] == "charged_at_most_once");
 }
 
 TEST_CASE("design: a stray key keeps the result, and another design forgets it") {
@@ -191,7 +239,7 @@ TEST_CASE("design: an outdated pass gives way to a violation that needs no fault
   designer.types(
       replaced(fixed_checkout(), "    return paid;", "    await payments.charge(order, 50);"));
   CHECK(designer.design("shows") == "steps");
-  CHECK(designer.seen()["sequence"]["property"] == "charged_once");
+  CHECK(designer.seen()["sequence"]["property"] == "charged_at_most_once");
 }
 
 TEST_CASE("design: a pass is green only with a property, and after every single fault") {
@@ -201,7 +249,7 @@ TEST_CASE("design: a pass is green only with a property, and after every single 
   result.standing = PropertyStatus::holds;
   result.findings.emplace_back().name = supplied("no_fault");
   CHECK(verdict_sign(result, false).ink == palette().orange);
-  result.findings.emplace_back().name = supplied("charged_once");
+  result.findings.emplace_back().name = supplied("charged_at_most_once");
   CHECK(verdict_sign(result, false).ink == palette().green);
   result.untried_faults = 1;
   CHECK(verdict_sign(result, false).ink == palette().orange);
@@ -215,7 +263,7 @@ TEST_CASE("design: a pass marks the call that never ran, and an error makes it o
   designer.types(source);
   designer.clicks("check");
   CHECK(designer.marks("not_run", line_of(source, "cache.delete")));
-  CHECK(designer.draws("never ran"));
+  CHECK(designer.draws("Not exercised: cache.delete"));
   CHECK_FALSE(designer.app->change_code(source + "(", CodeChange::typed));
   designer.clicks("check");
   CHECK(designer.design("verdict") == "outdated");
@@ -239,9 +287,9 @@ TEST_CASE("design: an address reopens the finding, also after the edit that make
     return designer.design("finding");
   };
   CHECK(reopen(own_address).empty());
-  CHECK(reopen(fixed_address) == "charged_once");
+  CHECK(reopen(fixed_address) == "charged_at_most_once");
   CHECK(designer.design("replay") == "now_passes");
-  CHECK(reopen(finding_address) == "charged_once");
+  CHECK(reopen(finding_address) == "charged_at_most_once");
   designer.types(fixed_checkout());
   CHECK(designer.design("replay") == "now_passes");
 }
@@ -258,7 +306,7 @@ TEST_CASE("design: a run that was broken by hand stops at its violation, and bec
   const auto payments = designer.app->workspace().views.shown().all.back();
   CHECK(payments.rows.back().status == viz::Status::warning);
   designer.clicks("design:result");
-  CHECK(designer.design("finding") == "charged_once");
+  CHECK(designer.design("finding") == "charged_at_most_once");
   designer.types(fixed_checkout());
   CHECK(designer.design("replay") == "now_passes");
 }

@@ -73,7 +73,7 @@ TEST_CASE("sharing: a link that claims a pass or an earlier failure is not belie
 
   tab.load(forged(pass, [&](ShareLink& link) { link.scenario.setup.code = broken; }));
   tab.rest();
-  CHECK(tab.window().seen()["sequence"]["property"] == "charged_once");
+  CHECK(tab.window().seen()["sequence"]["property"] == "charged_at_most_once");
   CHECK(tab.workspace().checker.task(JobKind::verify).result->standing == PropertyStatus::violated);
 
   tab.load(forged(comparison, [](ShareLink& link) {

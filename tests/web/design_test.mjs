@@ -51,7 +51,7 @@ for (const [device, viewport] of [['laptop', { width: 1366, height: 768 }], ['ph
     await begin(at, 'checkout', 'Checkout');
     await at.command('check_set', 'seconds=3');
     await at.press('check');
-    await at.shows((state) => state.sequence?.property === 'charged_once', 'the finding opens');
+    await at.shows((state) => state.sequence?.property === 'charged_at_most_once', 'the finding opens');
     if (device === 'phone') await at.press('tab.code');
     await at.page.locator('#editor .line-fault', { hasText: 'await payments.charge' }).click();
     await at.page.keyboard.press('End');

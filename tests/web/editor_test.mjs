@@ -124,7 +124,7 @@ lab.test('text with line breaks, inserted or pasted while the editor is scrolled
   await at.page.evaluate((more) => navigator.clipboard.writeText(more), more);
   for (const insert of [() => at.page.keyboard.insertText(more), () => at.page.keyboard.press('Control+v')]) {
     await at.replace_code(source);
-    await at.until(() => is_in_view(at, 'chargedOnce'), 'the editor has scrolled to the end');
+    await at.until(() => is_in_view(at, 'never charged'), 'the editor has scrolled to the end');
     await insert();
     await at.until(async () => await text(at) !== source, 'the text is inserted');
     await at.rests();

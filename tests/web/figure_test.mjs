@@ -132,7 +132,7 @@ lab.test('a reader fixes and verifies the design that Share has made a figure of
   await at.page.goto(source.replaceAll('&amp;', '&'));
   await at.started({ first_screen: true });
   await at.press('check');
-  await at.shows((state) => state.sequence?.property === 'charged_once', 'the finding');
+  await at.shows((state) => state.sequence?.property === 'charged_at_most_once', 'the finding');
   await at.press('tab.code');
   await at.page.locator('.cm-content').waitFor();
   const code = await at.page.evaluate(() => netsplit.editor.text());

@@ -6,6 +6,8 @@
 #include "core/recording/recording.h"
 #include "core/run/faulty_property.h"
 #include "core/scenario/script_file.h"
+#include "core/search/run_differences.h"
+#include "core/search/saved_finding.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/explained_run.h"
 #include "ui/workspace/workspace.h"
@@ -48,7 +50,9 @@ std::optional<std::size_t> first_counterexample(const JobResult& result) {
   };
   std::optional<std::size_t> first;
   for (std::size_t i = 0; i < result.findings.size(); ++i) {
-    if (!result.findings[i].scenario.empty() && (!first || rank(i) < rank(*first))) first = i;
+    if (!result.findings[i].scenario.empty() && !result.findings[i].is_varied() &&
+        (!first || rank(i) < rank(*first)))
+      first = i;
   }
   return first;
 }
@@ -101,6 +105,25 @@ const DesignVerdict* DesignLoop::current_verdict(const Workspace& workspace) con
   const bool is_current =
       state_.verdict && state_.verdict->design.setup == design_ && workspace.code_error.empty();
   return is_current ? &*state_.verdict : nullptr;
+}
+
+bool DesignLoop::is_variation_replayed() const {
+  const ReplayedFinding* replayed = current_replay();
+  if (replayed == nullptr || !replayed->fails() || !state_.verdict) return false;
+  const std::vector<JobFinding>& findings = state_.verdict->result.findings;
+  const Scenario& design = state_.verdict->design;
+  const Setup& run = replayed->run.setup;
+  return std::any_of(findings.begin(), findings.end(),
+                     [&](const JobFinding& one) {
+                       return one.is_varied() && one.name.english() == replayed->property;
+                     }) &&
+         (run.defaults != design.setup.defaults || has_other_requests(run, design.setup) ||
+          !is_inside_model(design, replayed->property, run));
+}
+
+bool DesignLoop::contradicts_verdict() const {
+  const ReplayedFinding* replayed = current_replay();
+  return replayed != nullptr && replayed->fails() && !is_variation_replayed();
 }
 
 bool DesignLoop::advance(Workspace& workspace) {
@@ -201,8 +224,7 @@ void DesignLoop::take_verdict(Workspace& workspace) {
                              task.result->findings[*first].name.english() == "no_fault";
   if (!first || is_side_error) {
     // A search can miss what a replay shows, and the failing run then stays in view.
-    const ReplayedFinding* replayed = current_replay();
-    if (replayed == nullptr || !replayed->fails()) state_.page = ResultPage::verdict;
+    if (!contradicts_verdict()) state_.page = ResultPage::verdict;
     return;
   }
   if (state_.shows_run) return show_page(ResultPage::verdict);
@@ -248,7 +270,7 @@ void DesignLoop::before_edit(Workspace& workspace) {
 }
 
 void DesignLoop::forget_results(Workspace& workspace) {
-  state_ = {state_.document, state_.shows_run, ResultPage::steps, {}, {}, {}};
+  state_ = {state_.document, state_.shows_run, ResultPage::steps, false, {}, {}, {}};
   wants_finding_ = false;
   workspace.sequence.explanation.reset();
 }

@@ -62,6 +62,10 @@ class DesignLoop {
   // Null unless they are about the current code.
   const ReplayedFinding* current_replay() const;
   const DesignVerdict* current_verdict(const Workspace& workspace) const;
+  // The finding fails under a variation that the verdict reports, or fails as the design is
+  // written.
+  bool is_variation_replayed() const;
+  bool contradicts_verdict() const;
 
  private:
   using RunKey = std::tuple<std::uint64_t, BranchId, std::size_t>;

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/names.h"
+#include "core/search/run_differences.h"
 #include "ui/panels/checks.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -44,16 +45,34 @@ DesignNotice progress_notice(const JobProgress& progress) {
 }
 
 // What a verdict adds to the failing run that is shown.
-std::optional<DesignNotice> other_verdicts_notice(const DesignVerdict& verdict) {
+std::optional<DesignNotice> other_verdicts_notice(const DesignVerdict& verdict,
+                                                  const DesignLoop& loop) {
   const std::vector<JobFinding>& findings = verdict.result.findings;
+  const std::string differences =
+      translated(run_differences(verdict.design, loop.current_replay()->run.setup));
+  if (loop.is_variation_replayed()) {
+    return DesignNotice{Icon::warning,
+                        palette().orange,
+                        std::string(t("This run varies what the design leaves unsaid")),
+                        differences.empty()
+                            ? std::string(t("Its faults go beyond the default ones."))
+                            : differences,
+                        t("Verdict"),
+                        "design:verdict"};
+  }
   const auto violations =
-      std::count_if(findings.begin(), findings.end(),
-                    [](const JobFinding& one) { return one.standing == PropertyStatus::violated; });
-  if (violations == 1) return std::nullopt;
+      std::count_if(findings.begin(), findings.end(), [](const JobFinding& one) {
+        return one.standing == PropertyStatus::violated && !one.is_varied();
+      });
+  if (violations == 1 && differences.empty()) return std::nullopt;
+  if (violations == 1)
+    return DesignNotice{Icon::clock, palette().sky, std::string(t("The calls in this run")),
+                        differences};
   DesignNotice notice{Icon::cross, palette().vermilion, {},
                       {},          t("All verdicts"),   "design:verdict"};
   if (violations > 1) {
     notice.title = t("{} properties are violated", {violations});
+    notice.text = differences;
     return notice;
   }
   notice.title = t("This run still fails");
@@ -156,7 +175,7 @@ std::optional<DesignNotice> steps_notice(const Workspace& workspace, const Desig
   if (!loop.state().finding) return unverified_notice(workspace);
   const ReplayedFinding* replayed = loop.current_replay();
   if (verdict != nullptr && replayed != nullptr && replayed->fails())
-    return other_verdicts_notice(*verdict);
+    return other_verdicts_notice(*verdict, loop);
   return replay_notice(workspace, loop);
 }
 

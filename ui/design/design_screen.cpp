@@ -175,6 +175,10 @@ std::optional<Status> DesignScreen::command(Workspace& workspace, std::string_vi
     loop_.verify(workspace, longer_search_factor * std::max(usual_ms, last_ms));
     return Done{};
   }
+  if (name == "design" && argument == "details") {
+    state_.shows_details = !state_.shows_details;
+    return Done{};
+  }
   if (name == "design") return show(workspace, argument);
   if (!state_.shows_run) {
     if (std::optional<Status> done = result_command(workspace, name, argument)) return done;
@@ -199,6 +203,7 @@ ShareLink DesignScreen::link(const Workspace& workspace) const {
   view["design"] = enumerator_name_of(state_.page);
   if (shows_verdict || (task.job.is_running() && verdict == nullptr))
     view["verify"] = std::to_string(task.request.time_ms_max);
+  if (shows_verdict && state_.shows_details) view["details"] = "open";
   if (workspace.places.form == Form::narrow) view["tab"] = shows_code_tab_ ? "code" : "result";
   if (state_.page != ResultPage::verdict) describe_sequence_step(workspace, view);
   if (!state_.finding) return shown;
@@ -235,6 +240,7 @@ bool DesignScreen::restore(Workspace& workspace, LinkView& view) {
     return false;
   if (const auto page = take_text(view, "page"); page == "verdict" || page == "comparison")
     (void)show(workspace, *page);
+  if (take_text(view, "details")) state_.shows_details = true;
   if (!restore_sequence_step(workspace, view)) return false;
   shows_code_tab_ = take_text(view, "tab").value_or(has_result() ? "result" : "code") == "code";
   return true;

@@ -29,6 +29,7 @@ std::vector<std::size_t> listed_findings(const JobResult& result) {
   std::vector<std::size_t> listed;
   for (std::size_t i = 0; i < result.findings.size(); ++i) {
     const JobFinding& finding = result.findings[i];
+    if (finding.is_varied()) continue;
     if (finding.name.english() != "no_fault" || finding.standing != PropertyStatus::holds ||
         result.findings.size() == 1)
       listed.push_back(i);
@@ -51,9 +52,8 @@ std::string outcomes_text(const JobCall& call) {
 
 // A pass is not green if the code has changed since, or if a run is known that contradicts it.
 bool is_verdict_doubtful(const Workspace& workspace, const DesignLoop& loop) {
-  const ReplayedFinding* replayed = loop.current_replay();
   return loop.current_verdict(workspace) == nullptr || loop.is_replaying() ||
-         (replayed != nullptr && replayed->fails() &&
+         (loop.contradicts_verdict() &&
           loop.state().verdict->result.standing != PropertyStatus::violated);
 }
 
@@ -67,7 +67,8 @@ class VerdictPage {
         surface_(ImGui::GetWindowDrawList()),
         is_doubtful_(is_verdict_doubtful(workspace, loop)),
         is_green_(verdict_sign(result_, is_doubtful_).ink == palette().green),
-        is_narrow_(column.width() < px(520)) {}
+        is_narrow_(column.width() < px(520)),
+        shows_details_(loop.state().shows_details || result_.summary.empty()) {}
 
   std::string draw() {
     notice(outdated_notice(workspace_, loop_));
@@ -79,23 +80,20 @@ class VerdictPage {
                                          "{} single faults remain untried.")),
                        t("Search longer"), "design:longer"});
     }
+    varied_findings(Variation::Consequence::workload);
     properties();
-    if (is_green_ && verdict_sign(result_, false).icon == Icon::tilde) {
-      notice(DesignNotice{Icon::search, palette().muted, std::string(t("This is not a proof")),
-                          std::string(t("A longer search may find a proof or a violation.")),
-                          t("Search longer"), "design:longer"});
+    varied_findings(Variation::Consequence::assumption);
+    if (!shows_details_) {
+      idle_code();
+      if (!result_.start_times.empty()) {
+        signed_line(Icon::dot, palette().muted, Type::body, palette().muted,
+                    capitalized(translated(result_.start_times)) + ".", column_.width());
+        column_.skip(12);
+      }
     }
-    notice(replay_notice(workspace_, loop_));
-    if (!result_.calls.empty()) tried_calls();
-    if (!result_.gaps.empty()) gaps();
-    column_.skip(12);
-    for (const CoverageLine& line : result_.coverage) {
-      const auto is_line = [&](const Gap& gap) { return gap.line().text == line.text; };
-      if (std::any_of(result_.gaps.begin(), result_.gaps.end(), is_line)) continue;
-      text(0, column_.width(), Type::caption, palette().muted,
-           translated(line.label + ": " + line.text));
-      column_.skip(4);
-    }
+    if (!loop_.is_variation_replayed()) notice(replay_notice(workspace_, loop_));
+    if (!result_.summary.empty()) buttons();
+    if (shows_details_) details();
     return command_;
   }
 
@@ -133,31 +131,100 @@ class VerdictPage {
     column_.skip(8);
   }
 
+  Rect place_of_button(std::string_view label) const {
+    const float width = button_width({.label = label});
+    return {column_.x() + column_.width() - width, column_.y(), width,
+            px(workspace_.touch || is_narrow_ ? 44 : 32)};
+  }
+
+  void show_button(std::size_t finding, const Rect& place) {
+    const std::string number = std::to_string(finding);
+    if (button(workspace_.controls, "check.open." + number, place, {.label = t("Show the run")}))
+      command_ = "check_open:" + number;
+    column_.advance(std::max(0.f, place.bottom() - column_.y()));
+  }
+
+  void varied_findings(Variation::Consequence consequence) {
+    for (std::size_t i = 0; i < result_.findings.size(); ++i) {
+      const JobFinding& finding = result_.findings[i];
+      if (finding.consequence != consequence) continue;
+      column_.skip(8);
+      const bool is_assumption = consequence == Variation::Consequence::assumption;
+      const Rect place = place_of_button(t("Show the run"));
+      const float width = column_.width() - place.w - px(10);
+      const VerdictSign sign = verdict_sign(finding, is_doubtful_);
+      signed_line(
+          sign.icon, sign.ink, is_assumption ? Type::body : Type::strong, palette().text,
+          t("“{}” {}.", {capitalized(translated_name(finding.name.english())), finding.verdict}),
+          width);
+      if (!is_assumption)
+        text(px(22), width - px(22), Type::body, palette().text, translated(finding.why));
+      if (!is_assumption || shows_details_)
+        text(px(22), width - px(22), Type::caption, palette().muted, translated(finding.advice));
+      show_button(i, place);
+    }
+    column_.skip(8);
+  }
+
+  // Code that never ran, or never succeeded, can make a pass worthless.
+  void idle_code() {
+    for (const Gap& gap : result_.gaps) {
+      if (gap.label != phrase("Not exercised") && gap.label != phrase("No success")) continue;
+      signed_line(Icon::warning, palette().orange, Type::body, palette().text,
+                  translated(gap.label + ": " + gap.what), column_.width());
+      column_.skip(8);
+    }
+  }
+
+  void buttons() {
+    Rect place = column_.take(px(workspace_.touch || is_narrow_ ? 44 : 32));
+    const auto add = [&](const char* command, const ButtonLook& look) {
+      place.w = button_width(look);
+      if (button(workspace_.controls, command, place, look)) command_ = command;
+      place.x += place.w + px(8);
+    };
+    add("design:details",
+        {.icon = shows_details_ ? Icon::chevron_up : Icon::chevron_down, .label = t("Details")});
+    if (is_green_ && verdict_sign(result_, false).icon == Icon::tilde)
+      add("design:longer", {.icon = Icon::search, .label = t("Search longer")});
+  }
+
+  void details() {
+    if (!result_.calls.empty()) tried_calls();
+    if (!result_.gaps.empty()) gaps();
+    column_.skip(12);
+    for (const CoverageLine& line : result_.coverage) {
+      const auto is_line = [&](const Gap& gap) { return gap.line().text == line.text; };
+      if (std::any_of(result_.gaps.begin(), result_.gaps.end(), is_line)) continue;
+      text(0, column_.width(), Type::caption, palette().muted,
+           translated(line.label + ": " + line.text));
+      column_.skip(4);
+    }
+  }
+
   // Properties with the same details share them.
   void properties() {
     const std::vector<std::size_t> listed = listed_findings(result_);
     for (std::size_t i = 0; i < listed.size(); ++i) {
       const JobFinding& finding = result_.findings[listed[i]];
       const bool is_violated = finding.standing == PropertyStatus::violated;
-      const ButtonLook show{.label = t("Show the run")};
-      const float button_w = is_violated ? button_width(show) : 0;
-      const Rect place{column_.x() + column_.width() - button_w, column_.y(), button_w,
-                       px(workspace_.touch || is_narrow_ ? 44 : 32)};
-      const float width = column_.width() - (is_violated ? button_w + px(10) : 0);
+      const Rect place = place_of_button(t("Show the run"));
+      const float width = column_.width() - (is_violated ? place.w + px(10) : 0);
       const VerdictSign sign =
           verdict_sign(finding.standing, finding.expected, finding.is_sampled,
                        is_doubtful_ || (!is_green_ && result_.standing == PropertyStatus::holds));
       signed_line(sign.icon, sign.ink, Type::strong, palette().text,
                   capitalized(translated_name(finding.name.english())), width);
+      if (!shows_details_) {
+        column_.skip(4);
+        continue;
+      }
       text(px(22), width - px(22), Type::body, palette().text,
            capitalized(translated(is_violated ? finding.why : finding.verdict)));
       const bool shares_remark =
           i + 1 < listed.size() && result_.findings[listed[i + 1]].remark == finding.remark;
       if (is_violated) {
-        const std::string number = std::to_string(listed[i]);
-        if (button(workspace_.controls, "check.open." + number, place, show))
-          command_ = "check_open:" + number;
-        column_.advance(std::max(0.f, place.bottom() - column_.y()));
+        show_button(listed[i], place);
       } else if (!shares_remark && !finding.remark.empty()) {
         text(px(22), width - px(22), Type::caption, palette().muted, translated(finding.remark));
       }
@@ -245,6 +312,7 @@ class VerdictPage {
   bool is_doubtful_;
   bool is_green_;
   bool is_narrow_;
+  bool shows_details_;  // a pass hides its counts until the user asks for them
   std::string command_;
 };
 
@@ -253,7 +321,10 @@ class VerdictPage {
 DesignNotice verdict_headline(const Workspace& workspace, const DesignLoop& loop) {
   const JobResult& result = loop.state().verdict->result;
   const VerdictSign sign = verdict_sign(result, is_verdict_doubtful(workspace, loop));
-  return {sign.icon, sign.ink, headline_text(result.headline)};
+  const bool has_summary = !result.summary.empty() && result.untried_faults == 0 &&
+                           !is_verdict_doubtful(workspace, loop);
+  return {sign.icon, sign.ink,
+          has_summary ? translated(result.summary) : headline_text(result.headline)};
 }
 
 std::string verdict_page(Workspace& workspace, const DesignLoop& loop, const Rect& rect) {

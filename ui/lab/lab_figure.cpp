@@ -41,7 +41,9 @@ std::optional<std::size_t> shown_finding(const Workspace& workspace) {
   if (!result || !shows_verification(workspace)) return std::nullopt;
   for (std::size_t i = 0; i < result->findings.size(); ++i) {
     const JobFinding& finding = result->findings[i];
-    if (finding.standing == PropertyStatus::violated && !finding.scenario.empty()) return i;
+    if (finding.standing == PropertyStatus::violated && !finding.is_varied() &&
+        !finding.scenario.empty())
+      return i;
   }
   return std::nullopt;
 }

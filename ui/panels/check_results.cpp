@@ -212,8 +212,7 @@ bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTas
   const JobFinding& finding = task.result->findings[index];
   const bool bad = finding.standing == PropertyStatus::violated && !finding.expected;
   column.begin_card(bad ? with_alpha(p.vermilion, 0.55f) : 0);
-  const VerdictSign sign =
-      verdict_sign(finding.standing, finding.expected, finding.is_sampled, is_outdated);
+  const VerdictSign sign = verdict_sign(finding, is_outdated);
   if (kind == JobKind::verify) {
     property_row(column, sign.icon, sign.ink, finding.name.english(), translated(finding.verdict));
   } else {
@@ -241,7 +240,8 @@ bool finding_card(Workspace& workspace, Column& column, JobKind kind, CheckerTas
   if (deeds(workspace, column, kind, finding, index)) return true;
   if (!finding.remark.empty()) {
     column.skip(6);
-    column.paragraph(Type::caption, p.muted, translated(finding.remark));
+    column.paragraph(Type::caption, p.muted,
+                     translated(joined(std::array{finding.remark, finding.advice}, " ")));
   }
   column.end_card();
   return false;
@@ -306,7 +306,18 @@ VerdictSign verdict_sign(PropertyStatus standing, bool expected, bool is_sampled
   return {Icon::question, p.orange};
 }
 
+VerdictSign verdict_sign(const JobFinding& finding, bool is_outdated) {
+  if (finding.consequence == Variation::Consequence::assumption)
+    return {Icon::dot, palette().muted};
+  if (finding.is_varied()) return {Icon::warning, palette().orange};
+  return verdict_sign(finding.standing, finding.expected, finding.is_sampled, is_outdated);
+}
+
 VerdictSign verdict_sign(const JobResult& result, bool is_outdated) {
+  for (const JobFinding& finding : result.findings) {
+    if (finding.consequence == Variation::Consequence::workload)
+      return verdict_sign(finding, is_outdated);
+  }
   const bool expected =
       std::none_of(result.findings.begin(), result.findings.end(), [](const JobFinding& one) {
         return one.standing == PropertyStatus::violated && !one.expected;
@@ -368,7 +379,8 @@ void checker_results(Workspace& workspace, Column& column) {
   if (result.offers_small_setup && small_setup_offer(workspace, column)) return;
   // What fails comes first, then what was covered, then the rest.
   const auto comes_first = [](const JobFinding& one) {
-    return one.standing == PropertyStatus::violated;
+    return one.standing == PropertyStatus::violated &&
+           one.consequence != Variation::Consequence::assumption;
   };
   for (std::size_t i = 0; i < result.findings.size(); ++i) {
     if (!comes_first(result.findings[i])) continue;
@@ -376,9 +388,9 @@ void checker_results(Workspace& workspace, Column& column) {
   }
   if (kind == JobKind::verify) verdict_rows(column, result, is_outdated);
   coverage_card(column, result);
-  if (kind == JobKind::verify) return;
   for (std::size_t i = 0; i < result.findings.size(); ++i) {
-    if (comes_first(result.findings[i])) continue;
+    const JobFinding& finding = result.findings[i];
+    if (comes_first(finding) || (kind == JobKind::verify && !finding.is_varied())) continue;
     if (finding_card(workspace, column, kind, task, i, is_outdated)) return;
   }
 }

@@ -13,6 +13,7 @@ struct VerdictSign {
 
 // A pass that is out of date is not green.
 VerdictSign verdict_sign(PropertyStatus standing, bool expected, bool is_sampled, bool is_outdated);
+VerdictSign verdict_sign(const JobFinding& finding, bool is_outdated);
 VerdictSign verdict_sign(const JobResult& result, bool is_outdated);
 std::string headline_text(const Phrase& headline);
 

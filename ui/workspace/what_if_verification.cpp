@@ -34,6 +34,7 @@ void verify_what_if(Workspace& workspace) {
   request.scenario.setup.parameters = setup->parameters;
   request.verify.properties = {
       std::string(workspace.session().properties()[what_if.property()].name)};
+  request.verify.varied = Varied::nothing;
   request.time_ms_max =
       std::min(request.time_ms_max == 0 ? what_if_ms_max : request.time_ms_max, what_if_ms_max);
   what_if.job = JobHandle(*workspace.host.jobs, write_job(request));

@@ -9,6 +9,7 @@
 #include "core/base/names.h"
 #include "core/fuzz/node_comparison.h"
 #include "core/linearizability/history_property.h"
+#include "core/run/changed_defaults.h"
 #include "core/run/script_bundle.h"
 #include "core/script/engine/script_session.h"
 #include "core/script/engine/script_world.h"
@@ -224,7 +225,7 @@ void Script::forget_idle() {
 
 Result<std::shared_ptr<const Script>> Script::of(const Setup& setup) {
   NETSPLIT_ASSERT(setup.code.text != nullptr);
-  auto read = of(*setup.code.text);
+  auto read = of(source_with_defaults(setup));
   if (const Fault* fault = std::get_if<Fault>(&read)) return Error{"code: " + in_words(*fault)};
   return std::get<0>(std::move(read));
 }

@@ -112,8 +112,11 @@ bool AsyncHandlers::load_runtime(JSValueConst native, JSValueConst prelude) {
 }
 
 bool AsyncHandlers::connect_nodes(JSValueConst exports) {
-  const Owned found = machine_.call(connect_.get(), JS_UNDEFINED, 1, &exports);
+  const Owned defaults = machine_.own(machine_.text_value(machine_.changed_defaults));
+  std::array given{exports, defaults.get()};
+  const Owned found = machine_.call(connect_.get(), JS_UNDEFINED, given.size(), given.data());
   if (found.failed()) return false;
+  machine_.unstated = machine_.field(found.get(), "unstated");
   roles_ = machine_.field(found.get(), "roles");
   machine_.views = machine_.field(found.get(), "views");
   return true;

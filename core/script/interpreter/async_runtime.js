@@ -16,14 +16,13 @@
  */
 /**
  * @typedef {object} Runtime  what named_nodes.js uses of this file
- * @property {{latency_us: number}} network
+ * @property {{latency_us: number, default_timeout: Duration}} network
  */
 (function (/** @type {Native} */ native, /** @type {Prelude} */ prelude,
   /** @type {Context} */ ctx) {
   "use strict";
 
   const { Promise, say, guard, is_record, payload, checked_options } = prelude;
-  const default_timeout = "3s";
   const backoff_factor_max = 16;
   // The hidden field "_#wait" marks the events that end a wait, and says how to read them.
   const ending = { timer: 0, nothing: 1, value: 2, record: 3, failure: 4 };
@@ -142,7 +141,7 @@
   };
 
   // The scenario's shortest latency, which named_nodes.js sets. It is used only for warnings.
-  const network = { latency_us: 0 };
+  const network = { latency_us: 0, default_timeout: "3s" };
 
   // JavaScript counts in milliseconds, so a very small number is probably meant as milliseconds.
   /** @type {(what: string, time: unknown) => void} */
@@ -165,7 +164,8 @@
 
   /** @type {(to: any, message: string, fields: any, options?: object) => Promise<any>} */
   const call = (to, message, fields, options) => {
-    const { timeout = default_timeout } = checked_options("an awaited call", options, ["timeout"]);
+    const { timeout = network.default_timeout } =
+      checked_options("an awaited call", options, ["timeout"]);
     if (Array.isArray(to))
       say("an awaited call has one receiver: use Promise.all(nodes.map(…)) to call several");
     // The request is not kept, so a shallow copy is enough.

@@ -87,6 +87,20 @@ bool has_own_method(Machine& machine, JSValueConst object) {
   return false;
 }
 
+std::int64_t number_in(Machine& machine, JSValueConst object, std::string_view name) {
+  std::int64_t number = 0;
+  const JSValueConst member = own_member(machine, object, name);
+  if (JS_IsNumber(member)) JS_ToInt64(machine.context(), &number, member);
+  return number;
+}
+
+std::vector<std::string> texts_in(Machine& machine, JSValueConst list) {
+  std::vector<std::string> texts;
+  each_part(machine, list,
+            [&](const std::string&, JSValueConst text) { texts.push_back(machine.text(text)); });
+  return texts;
+}
+
 // The names are packed, because the model checker looks for them in saved values.
 void read_reductions(Machine& machine, const Role& role, DesignInfo::Part& part) {
   const Owned declared = machine.field(role.constructor.get(), "reductions");
@@ -122,6 +136,7 @@ void read_reductions(Machine& machine, const Role& role, DesignInfo::Part& part)
 DesignInfo read_design(Machine& machine) {
   DesignInfo design = machine.declaration.design;
   design.calls = call_offsets(machine);
+  design.unstated = texts_in(machine, machine.unstated.get());
   for (std::size_t i = 0; i < machine.roles.size(); ++i) {
     const JSValueConst role = machine.roles[i].constructor.get();
     const Fault place = machine.source().fault_at_member(machine.roles[i].name, {}, {});
@@ -132,12 +147,12 @@ DesignInfo read_design(Machine& machine) {
     const auto is_on = [&](std::string_view name) {
       return JS_ToBool(machine.context(), own_member(machine, options.get(), name)) == 1;
     };
-    const bool can_fail = JS_IsBool(own_member(machine, options.get(), "errors")) != 0;
     design.parts.push_back({.role = static_cast<std::int32_t>(i),
                             .is_client = is_on("call"),
                             .may_always_fail = is_on("mayAlwaysFail"),
-                            .submits_twice = is_on("doubleSubmit"),
-                            .never_fails = can_fail && !is_on("errors")});
+                            .unstated = texts_in(machine, own_member(machine, role, "unstated"))});
+    design.parts.back().start_range_us = number_in(machine, role, "startRange");
+    design.parts.back().call_interval_us = number_in(machine, role, "callInterval");
     read_reductions(machine, machine.roles[i], design.parts.back());
   }
   return design;

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "core/base/names.h"
+#include "core/run/script_bundle.h"
 #include "core/script/interpreter/quickjs_snapshot.h"
 
 namespace netsplit::script {
@@ -31,7 +32,7 @@ class Reader {
   std::optional<Fault> read() {
     if (auto fault = find_misspelt()) return fault;
     sentences_ = machine_.field(exports_, "sentences");
-    machine_.declaration.title = text_of("title", "My protocol");
+    machine_.declaration.title = text_of("title", untitled_script);
     machine_.declaration.sentence = text_of("sentence", "");
     if (auto fault = read_parameters()) return fault;
     for (const auto& [name, kind] : {std::pair{"always", PropertyKind::always},

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/run/changed_defaults.h"
 #include "core/run/node_semantics.h"
 #include "core/script/embedded_texts.h"
 #include "core/script/interpreter/async_handlers.h"
@@ -59,13 +60,14 @@ Engine::~Engine() {
   JS_FreeRuntime(runtime);
 }
 
-Machine::Machine(std::string_view source) : source_(std::string(source)) {
+Machine::Machine(std::string_view source) : source_(std::string(without_defaults(source))) {
   JS_SetContextOpaque(context_, this);
   JS_SetMemoryLimit(engine_.runtime, memory_max);
   JS_SetMaxStackSize(engine_.runtime, stack_max);
   JS_SetInterruptHandler(engine_.runtime, interrupt, this);
   quickjs_watch(context_)->script_file = script_file_name;
-  has_node_semantics = netsplit::has_node_semantics(source);
+  changed_defaults = defaults_in(source);
+  has_node_semantics = netsplit::has_node_semantics(source_.text());
   if (has_node_semantics) values_.keep_everything();
   if (source_.has_import()) names_.add_all(SourceText(part_fields));
   names_.add_all(source_);

@@ -194,6 +194,8 @@ class Machine {
 
   Mistakes mistakes{*this};
   Accesses accesses{*this};
+  Owned unstated;                   // see DesignInfo
+  std::string changed_defaults;     // see core/run/changed_defaults.h
   bool has_node_semantics = false;  // see core/run/node_semantics.h
   bool mentions_author = false;     // the source may read who established a fact, or when
   bool read_untracked = false;      // this call has read a value that a model checker does not have

@@ -130,9 +130,59 @@
     }
   };
 
-  /** @param {Record<string, any>} exports */
-  return (exports) => {
+  // The value that the option has in the class that introduces it.
+  /** @type {(role: any, option: string) => unknown} */
+  const default_of = (role, option) => {
+    const base = Object.getPrototypeOf(role);
+    return option in (base.options ?? {}) ? default_of(base, option) : role.options[option];
+  };
+
+  // Gives the part the members that design_reader.cpp reads, and options that no other part shares.
+  /** @param {any} role */
+  const note_unstated_options = (role) => {
+    const { options = {}, stated = [] } = role;
+    const unstated = Object.keys(options)
+      .filter((option) => !stated.includes(option) && options[option] === default_of(role, option));
+    const { at = 0, every = 0 } = role.requests?.submit && "call" in options ? options : {};
+    const [first, last = first] = [at].flat().map((time) => native.microseconds(time));
+    const times = { startRange: last - first, callInterval: native.microseconds([every].flat()[0]) };
+    for (const [name, value] of Object.entries({ options, unstated, ...times }))
+      Object.defineProperty(role, name, { value, configurable: true, writable: true });
+  };
+
+  /** @type {(scenario: any) => string[]} */
+  const unstated_in = (scenario) => {
+    /** @type {any[]} */
+    const entries = Array.isArray(scenario?.script) ? scenario.script : [];
+    const calls = entries.filter((entry) => entry?.request ?? entry?.traffic);
+    const are_default = calls.length > 0 && calls.every((call) => call.unstated === calls.length);
+    return [...are_default ? ["script"] : [], ...scenario?.faultModel?.unstated ?? []];
+  };
+
+  // An option that the design states keeps its value.
+  /** @type {(parts: Group[], changes: Record<string, any>) => void} */
+  const change_defaults = (parts, changes) => {
+    for (const [key, value] of Object.entries(changes)) {
+      if (key === "timeout") {
+        runtime.network.default_timeout = native.microseconds(value);
+        continue;
+      }
+      const option = key.slice(key.lastIndexOf(".") + 1);
+      const role = parts.find(({ name }) => key === `${name}.${option}`)?.role;
+      if (!role || !(option in role.options))
+        say(`defaults: expected "timeout" or an option such as "payments.errors", found "${key}"`);
+      if (!role.unstated.includes(option)) continue;
+      role.options = { ...role.options, [option]: value };
+      role.check?.(role.options);
+    }
+  };
+
+  /** @type {(exports: Record<string, any>, changed_defaults: string) => object} */
+  return (exports, changed_defaults) => {
     const groups = groups_of(exports.scenario);
+    const parts = groups.filter(({ role }) => "connect" in role);
+    for (const { role } of parts) note_unstated_options(role);
+    if (changed_defaults) change_defaults(parts, JSON.parse(changed_defaults));
     runtime.network.latency_us = shortest_latency_us(exports.scenario);
     groups.forEach(check_units);
     rename_namesakes(groups);
@@ -146,6 +196,7 @@
     /** @type {Views} */
     const views = () =>
       viewed.flatMap((role) => world.all(role).flatMap((node) => role.views(node)));
-    return { roles, views: viewed.length > 0 ? views : undefined };
+    const unstated = unstated_in(exports.scenario);
+    return { roles, unstated, views: viewed.length > 0 ? views : undefined };
   };
 })

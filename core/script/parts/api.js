@@ -287,6 +287,8 @@ export class Payments extends Api {
 }
 
 export class Email extends Api {
+  static options = { ...Api.options, idempotencyKeys: true };
+
   /** @type {(link: Link) => EmailHandle} */
   static connect(link) {
     const request = idempotent_requester(link);
@@ -300,8 +302,9 @@ export class Email extends Api {
 
   /** @type {OnCall} */
   Send(ctx, from, { recipient, idempotencyKey }) {
-    if (idempotencyKey !== undefined && this.disk._keys.has(String(idempotencyKey)))
+    const key = this.options.idempotencyKeys === false ? undefined : idempotencyKey;
+    if (key !== undefined && this.disk._keys.has(String(key)))
       noteSimplification("idempotent email");
-    return this.perform(ctx, idempotencyKey, { action: "send", id: recipient });
+    return this.perform(ctx, key, { action: "send", id: recipient });
   }
 }

@@ -35,10 +35,23 @@ const is_a = (role, base) => role === base || role.prototype instanceof base;
 /** @type {(role: any) => boolean} */
 const is_client = (role) => "call" in role.options && role.requests?.submit !== undefined;
 
+// A client whose `at` is a range makes its first call at the beginning of that range.
+/** @type {(name: string, at: any) => number} */
+const first_call_us = (name, at) => {
+  if (!Array.isArray(at)) return microseconds(at);
+  if (at.length !== 2 || microseconds(at[0]) > microseconds(at[1]))
+    throw new TypeError(`the option at of ${name} needs a time, or a range such as ["1s", "5min"]`);
+  return microseconds(at[0]);
+};
+
+// `verify` varies what design() has filled in. A copy, which the design may change, loses the mark.
+/** @type {<T>(value: T, mark: unknown) => T} */
+const marked_as_default = (value, mark) => Object.defineProperty(value, "unstated", { value: mark });
+
 /** @type {(group: NodeGroup) => { at: number, node: string, n: number }[]} */
 const calls_of = ({ name, role: { options }, count }) =>
   Array.from({ length: options.calls * count }, (unused, i) => ({
-    at: microseconds(options.at) + Math.floor(i / count) * microseconds(options.every),
+    at: first_call_us(name, options.at) + Math.floor(i / count) * microseconds(options.every),
     node: count > 1 ? `${name}${i % count + 1}` : name,
     n: i + 1,
   }));
@@ -70,14 +83,16 @@ export const design = (nodes, { longestFault, clockSkew, ...changes } = {}) => {
     speed: "0.25x",
     until: duration(Math.max(shortest_run_us, ...calls.map(({ at }) => at + last_call_us))),
     script: calls.map(({ at, node, n }) =>
-      ({ at: duration(at), request: "submit", node, arguments: { value: n } })),
-    faultModel: {
+      marked_as_default(
+        { at: duration(at), request: "submit", node, arguments: { value: n } }, calls.length)),
+    faultModel: marked_as_default({
       crash: crashing.length > 0 && { nodes: crashing, maxDuration },
       pause: services.length > 0 && { nodes: services, maxDuration },
       loss: true,
       reorder: { maxDuration },
       ...skew,
-    },
+    }, Object.entries({ longestFault, clockSkew, faultModel: undefined })
+      .filter(([, value]) => value === undefined).map(([name]) => name)),
     ...changes,
   };
 };

@@ -12,6 +12,8 @@ export const shown = (value) => {
 export class Part {
   /** @type {Record<string, any>} The defaults. */
   static options = {};
+  /** @type {string[]} The options that the design has set, and that `verify` never varies. */
+  static stated = [];
   // Whether the default fault model crashes the part.
   static crashes = false;
   /** @type {string[]} The options that are durations which the default faults must outlast. */
@@ -37,7 +39,8 @@ export class Part {
       ...this.options, ...checkedOptions(this.name, changes, Object.keys(this.options)),
     };
     this.check(options);
-    const configured = class extends this { static options = options; };
+    const stated = [...this.stated, ...Object.keys(changes ?? {})];
+    const configured = class extends this { static options = options; static stated = stated; };
     return Object.defineProperty(configured, "name", { value: this.name });
   }
 

@@ -1,0 +1,50 @@
+// Something that can happen to a design in reality, but that its scenario or a part leaves out.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/phrase.h"
+#include "core/run/fault_model.h"
+#include "core/run/setup.h"
+
+namespace netsplit {
+
+struct Variation {
+  enum class Kind : std::uint8_t {
+    start_time,
+    long_wait,
+    second_call,
+    spacing,
+    timeout,
+    expiry,
+    clock_skew,
+    server_error,
+    jitter,
+    simplification
+  };
+  // What it means if a property fails under the variation.
+  enum class Consequence : std::uint8_t {
+    violation,   // the runs are those of the design as written
+    workload,    // the design holds as written, but fails with this workload
+    assumption,  // the pass relies on an assumption about the environment
+  };
+  Kind kind{};
+  Phrase what;               // "a server error from payments"
+  std::string setting = {};  // the code that would try it; empty if there is none
+  Consequence consequence = Consequence::assumption;
+  Phrase assumption = {};      // "payments never returns a server error"
+  std::string statement = {};  // the code that would rule it out
+
+  // The setups to search, with the most promising first. Empty if `verify` cannot try it.
+  std::vector<Setup> cases = {};
+  std::optional<check::FaultModel> fault_model = {};  // if it differs from the scenario's
+  // The setup without the moved calls. Each case agrees with it until the first of those calls.
+  std::optional<Setup> background = {};
+  Phrase gap = {};             // a part of it that no search can afford
+  bool is_irrelevant = false;  // no run can depend on it
+};
+
+}  // namespace netsplit

@@ -1,0 +1,342 @@
+#include "core/search/workload_variations.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "core/faults/fault_entries.h"
+#include "core/run/design_info.h"
+#include "core/search/assumption_variations.h"
+#include "core/search/background_activity.h"
+#include "core/search/fault_address.h"
+#include "core/sim/clock_reads.h"
+#include "core/sweep/fault_injection.h"
+
+namespace netsplit {
+namespace {
+
+using VariationKind = Variation::Kind;
+using Consequence = Variation::Consequence;
+
+constexpr std::size_t starts_per_round_max = 40;
+constexpr std::size_t distances_max = 48;
+constexpr Time usual_fault_us = seconds(60);  // stands in for a fault without a bound
+constexpr Time default_call_timeout_us = seconds(3);
+
+std::vector<Input> requests_of(const Setup& setup) {
+  std::vector<Input> requests = setup.script;
+  std::erase_if(requests, [](const Input& entry) { return entry.action != Action::request; });
+  return requests;
+}
+
+NodeId client_of(const Input& request) { return request.groups.front().front(); }
+
+// An offset that decides the order of two steps which would otherwise be simultaneous.
+Time margin_us(const Setup& setup) {
+  return std::clamp<Time>(check::slowest_link_us(setup) / 10, 1, milliseconds(1));
+}
+
+Time longest_fault_of(const Scenario& scenario) {
+  if (!scenario.fault_model) return usual_fault_us;
+  Time longest_us = 0;
+  for (const check::FaultKind kind :
+       {check::FaultKind::reorder, check::FaultKind::pause, check::FaultKind::crash}) {
+    if (scenario.fault_model->allows(kind)) {
+      longest_us = std::max(
+          longest_us, scenario.fault_model->bounds(kind).max_duration_us.value_or(usual_fault_us));
+    }
+  }
+  return std::min(longest_us, check::fault_length_max_us);
+}
+
+// Appends values in an order in which every prefix is spread over the whole range, until `to` is
+// full.
+void append_spread(const std::set<Time>& values, std::size_t size_max, std::vector<Time>& to) {
+  const std::vector<Time> sorted(values.begin(), values.end());
+  for (std::size_t parts = 2; parts <= 2 * sorted.size(); parts *= 2) {
+    for (std::size_t part = 1; part < parts && to.size() < size_max; part += 2) {
+      const Time value = sorted[part * sorted.size() / parts];
+      if (std::find(to.begin(), to.end(), value) == to.end()) to.push_back(value);
+    }
+  }
+}
+
+// The delays that put one of the `moved` steps right after one of the `fixed` steps.
+std::set<Time> aligning_delays_us(const std::vector<Time>& fixed_us,
+                                  const std::vector<Time>& moved_us, Time margin_us) {
+  std::set<Time> delays_us;
+  for (const Time fixed : fixed_us) {
+    for (const Time moved : moved_us) {
+      if (fixed >= moved) delays_us.insert(fixed - moved + margin_us);
+    }
+  }
+  return delays_us;
+}
+
+// The run lasts as long after its last request as before.
+template <class TimeOf>
+Setup with_request_times(const Setup& own, TimeOf time_of) {
+  Setup setup = own;
+  Time delay_us = 0;
+  for (Input& entry : setup.script) {
+    if (entry.action != Action::request) continue;
+    const Time at_us = time_of(entry);
+    delay_us = std::max(delay_us, at_us - std::exchange(entry.at_us, at_us));
+  }
+  sort_by_time(setup.script);
+  setup.until_us += delay_us;
+  return setup;
+}
+
+Setup with_delayed_clients(const Setup& own, const std::set<NodeId>& clients, Time delay_us) {
+  return with_request_times(own, [&](const Input& request) {
+    return request.at_us + (clients.contains(client_of(request)) ? delay_us : 0);
+  });
+}
+
+// These clients make their calls in rounds that are `distance_us` apart.
+Setup with_distance(const Setup& own, const std::set<NodeId>& clients, Time distance_us) {
+  std::set<Time> rounds_us;
+  for (const Input& request : requests_of(own)) {
+    if (clients.contains(client_of(request))) rounds_us.insert(request.at_us);
+  }
+  return with_request_times(own, [&](const Input& request) {
+    if (!clients.contains(client_of(request))) return request.at_us;
+    const auto round = std::distance(rounds_us.begin(), rounds_us.find(request.at_us));
+    return *rounds_us.begin() + round * distance_us;
+  });
+}
+
+void add_case(Variation& variation, Setup setup, const Setup& own) {
+  std::vector<Setup>& cases = variation.cases;
+  if (setup.script != own.script && setup.until_us < check::search_end_max_us / 8 &&
+      std::find(cases.begin(), cases.end(), setup) == cases.end())
+    cases.push_back(std::move(setup));
+}
+
+bool reads_clock(const Session& initial, const SearchControl& control) {
+  const std::unique_ptr<Session> run = initial.clone();
+  return finish_run(*run, control) && clock_reads_of(*run).value_or(0) > 0;
+}
+
+bool has_call_with_default_timeout(const Exercised& exercised) {
+  for (const auto& [site, call] : exercised.coverage.calls) {
+    if (site.first != 0 && call.timeout_us == default_call_timeout_us) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+WorkloadVariations::WorkloadVariations(const Scenario& scenario, Varied varied,
+                                       const Session& initial, const check::Activity& activity,
+                                       const SearchControl& control)
+    : scenario_(scenario),
+      own_(scenario.setup),
+      varied_(varied),
+      initial_(initial),
+      activity_(activity),
+      control_(control) {
+  find_clients();
+  if (clients_.empty()) return;
+  const Time first_us = requests_of(own_).front().at_us;
+  const Setup idle = without_requests_to(own_, clients_where([](const Client&) { return true; }));
+  call_steps_us_ = steps_beyond_us(
+      initial, idle, std::max(own_.until_us, first_us + longest_fault_of(scenario)), control);
+  if (call_steps_us_.empty() || call_steps_us_.front() > first_us)
+    call_steps_us_.insert(call_steps_us_.begin(), first_us);
+}
+
+void WorkloadVariations::find_clients() {
+  if (!own_.workload.empty() || varied_ == Varied::nothing) return;
+  std::set<NodeId> nodes;
+  for (const Input& request : requests_of(own_)) nodes.insert(client_of(request));
+  if (varied_ == Varied::requests) {
+    for (const NodeId node : nodes) clients_.push_back({node, true, true});
+    return;
+  }
+  const std::optional<Scenario> declared = declared_design(scenario_, initial_);
+  const DesignInfo* design = initial_.protocol().design;
+  if (!declared || !leaves_unstated(*design, "script") ||
+      requests_of(declared->setup) != requests_of(own_))
+    return;
+  for (const NodeId node : nodes) {
+    const DesignInfo::Part* part = design->part_of(initial_.node_role(node));
+    if (part == nullptr) continue;
+    clients_.push_back({node, leaves_unstated(*part, "at"), leaves_unstated(*part, "every"),
+                        leaves_unstated(*part, "calls"), part->start_range_us});
+  }
+}
+
+std::set<NodeId> WorkloadVariations::clients_where(bool (*test)(const Client&)) const {
+  std::set<NodeId> nodes;
+  for (const Client& client : clients_) {
+    if (test(client)) nodes.insert(client.node);
+  }
+  return nodes;
+}
+
+Variation WorkloadVariations::start_time(const std::set<NodeId>& moved, Time delay_max_us) const {
+  Variation variation{VariationKind::start_time, phrase("another start time")};
+  variation.background = without_requests_to(own_, moved);
+  BackgroundActivity background =
+      background_activity(initial_, *variation.background, activity_, control_);
+  // Code that reads a clock may begin a new minute, hour or day without any timer.
+  for (const Time period_us : {hours(24), hours(1), seconds(60)}) {
+    if (!activity_.goes_idle && period_us > activity_.affordable_us(20'000)) continue;
+    if (reads_clock(initial_, control_)) background.rounds_us.push_back({period_us});
+    break;
+  }
+  const Time first_us = call_steps_us_.front();
+  const Time fault_us = longest_fault_of(scenario_);
+  std::vector<std::vector<Time>> delays_by_round;
+  for (const std::vector<Time>& round_us : background.rounds_us) {
+    // A long fault of the calls reaches a round from far before it.
+    const Time lead_us = round_us.front() - first_us;
+    std::vector<Time>& delays_us = delays_by_round.emplace_back(std::vector<Time>{
+        lead_us - fault_us * 9 / 10, round_us.front() - call_steps_us_.back() - margin_us(own_),
+        lead_us + margin_us(own_), lead_us - fault_us / 2, lead_us - fault_us / 10});
+    append_spread(aligning_delays_us(round_us, call_steps_us_, margin_us(own_)),
+                  starts_per_round_max, delays_us);
+  }
+  for (std::size_t i = 0; i < starts_per_round_max; ++i) {
+    for (const std::vector<Time>& delays_us : delays_by_round) {
+      if (i < delays_us.size() && delays_us[i] > 0 && delays_us[i] <= delay_max_us)
+        add_case(variation, with_delayed_clients(own_, moved, delays_us[i]), own_);
+    }
+  }
+  if (delay_max_us != never_us)
+    add_case(variation, with_delayed_clients(own_, moved, delay_max_us), own_);
+  if (background.unreached_timer_us > 0 && background.unreached_timer_us <= delay_max_us) {
+    variation.gap = phrase("a start near the {} timer, which takes too many steps to reach",
+                           {format_duration(background.unreached_timer_us)});
+  }
+  return variation;
+}
+
+std::vector<Variation> WorkloadVariations::start_times() const {
+  std::vector<Variation> variations;
+  const std::set<NodeId> movable = clients_where([](const Client& one) { return one.may_move; });
+  if (!movable.empty()) {
+    Variation& all = variations.emplace_back(start_time(movable, never_us));
+    const bool has_stated_time =
+        movable.size() < clients_.size() || requests_of(own_).size() < own_.script.size();
+    all.consequence = has_stated_time && varied_ == Varied::unstated ? Consequence::workload
+                                                                     : Consequence::violation;
+    all.statement = "Client.with({ at: \"100ms\" })";
+    all.is_irrelevant = !has_stated_time && all.cases.empty() && all.gap.empty() &&
+                        is_passive(initial_, *all.background, control_);
+  }
+  // Each client starts anywhere in its range, and so do the clients with one range together.
+  std::map<Time, std::set<NodeId>> by_range;
+  for (const Client& client : clients_) {
+    if (client.start_range_us > 0) by_range[client.start_range_us].insert(client.node);
+  }
+  for (const auto& [range_us, nodes] : by_range) {
+    std::set<std::set<NodeId>> groups{nodes};
+    for (const NodeId node : nodes) groups.insert({node});
+    for (const std::set<NodeId>& group : groups) {
+      Variation& ranged = variations.emplace_back(start_time(group, range_us));
+      ranged.consequence = Consequence::violation;
+      ranged.what = group.size() > 1 ? phrase("other start times in the stated range")
+                                     : phrase("other start times of {} in its range",
+                                              {initial_.node_name(*group.begin())});
+    }
+  }
+  return variations;
+}
+
+// An overlap comes first, then a call that follows, and then one that follows each expiry.
+std::vector<Time> WorkloadVariations::distances_us(const Exercised& exercised) const {
+  const Time margin = margin_us(own_);
+  std::set<Time> timers_us;
+  for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
+    if (length_us < longest_fault_of(scenario_)) timers_us.insert(length_us + length_us / 10);
+  }
+  std::vector<Time> distances{margin, call_steps_us_.back() - call_steps_us_.front() + margin};
+  append_spread(timers_us, distances.size() + 4, distances);
+  append_spread(aligning_delays_us(call_steps_us_, call_steps_us_, margin), distances_max,
+                distances);
+  return distances;
+}
+
+Variation WorkloadVariations::second_call(const std::vector<Time>& distances_us) const {
+  Variation variation{VariationKind::second_call, phrase("a second call"),
+                      "Client.with({ calls: 2 })", Consequence::workload};
+  variation.statement = "Client.with({ calls: 1 })";
+  // The clients of a group are alike, and number their calls together.
+  std::map<std::int32_t, std::pair<Input, std::int64_t>> by_role;
+  const std::set<NodeId> clients = clients_where([](const Client& one) { return one.may_repeat; });
+  for (const Input& request : requests_of(own_)) {
+    if (!clients.contains(client_of(request))) continue;
+    ++by_role.try_emplace(initial_.node_role(client_of(request)), request, 0).first->second.second;
+  }
+  for (const Time distance_us : distances_us) {
+    for (const auto& [role, calls] : by_role) {
+      Input second = calls.first;
+      const DesignInfo::Part& part = *initial_.protocol().design->part_of(role);
+      second.at_us += leaves_unstated(part, "every") ? distance_us : part.call_interval_us;
+      second.arguments.front().second = std::to_string(calls.second + 1);
+      Setup setup = own_;
+      setup.until_us += second.at_us - calls.first.at_us;
+      check::insert_by_time(setup.script, std::move(second));
+      add_case(variation, std::move(setup), own_);
+    }
+  }
+  return variation;
+}
+
+Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) const {
+  Variation variation{VariationKind::spacing,
+                      phrase("calls at other distances"),
+                      {},
+                      varied_ == Varied::requests ? Consequence::violation : Consequence::workload};
+  variation.statement = "Client.with({ at: …, every: … })";
+  // The grader's requests form one sequence, and a design has one for each kind of client.
+  std::map<std::int32_t, std::set<NodeId>> sequences;
+  for (const Client& client : clients_) {
+    const std::int32_t role = varied_ == Varied::requests ? 0 : initial_.node_role(client.node);
+    if (client.may_respace) sequences[role].insert(client.node);
+  }
+  for (const Time distance_us : distances_us) {
+    for (const auto& [role, nodes] : sequences)
+      add_case(variation, with_distance(own_, nodes, distance_us), own_);
+    for (auto client = clients_.rbegin(); client != clients_.rend(); ++client) {
+      if (client->may_move && clients_.size() > 1)
+        add_case(variation, with_delayed_clients(own_, {client->node}, distance_us), own_);
+    }
+  }
+  return variation;
+}
+
+std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) const {
+  std::vector<Variation> variations;
+  if (!clients_.empty()) {
+    const std::vector<Time> distances = distances_us(exercised);
+    variations = {second_call(distances), spacing(distances)};
+  }
+  if (varied_ == Varied::unstated && declared_design(scenario_, initial_)) {
+    if (!activity_.goes_idle) {
+      variations.push_back({.kind = VariationKind::long_wait,
+                            .what = phrase("a wait of hours or days"),
+                            .consequence = Consequence::violation,
+                            .cases = {own_}});
+    }
+    const Time patience_us = std::max(longest_fault_of(scenario_), seconds(30));
+    if (has_call_with_default_timeout(exercised)) {
+      const std::string timeout = "\"" + format_duration(patience_us) + "\"";
+      variations.push_back({.kind = VariationKind::timeout,
+                            .what = phrase("a caller that waits longer"),
+                            .setting = "{ timeout: " + timeout + " }",
+                            .consequence = Consequence::workload,
+                            .statement = "{ timeout: \"3s\" }",
+                            .cases = {with_default(own_, "timeout", timeout)}});
+    }
+  }
+  std::erase_if(variations, [](const Variation& one) { return one.cases.empty(); });
+  return variations;
+}
+
+}  // namespace netsplit

@@ -1,0 +1,107 @@
+# `verify` varies what a design leaves to a default, and nothing that it states.   variations_test.sh PROGRAM
+netsplit=$1
+# shellcheck source=tests/cli/prelude.sh
+. "$(dirname "$0")/prelude.sh"
+cp "$(dirname "$0")"/../designs/{workloads,corpus,verdicts}/*.js "$work"
+cd "$work" || exit 1
+
+omits() { ! grep -qF -e "$1" out || fail "expected not to print: $1"; }
+# edited STATUS FILE SED_SCRIPT [OPTION…]
+edited() {
+  sed "$3" "$2" >edited.js
+  ! cmp -s "$2" edited.js || fail "the edit $3 changes $2"
+  expect "$1" verify edited.js --runs "${runs:-200}" "${@:4}"
+}
+# The link in the report opens a run that violates the property, as that run expects.
+replays() {
+  expect 0 run "$(grep -o '#v1[^ ]*' out | head -1)"
+  prints "✗ $1"
+}
+
+# Another start time is a run of the design as written.
+expect 1 verify collector.js --runs 200
+prints "collector.js"
+prints "The call of user begins at 300.001 s instead of 0.100 s."
+prints "No fault is needed."
+replays complete
+edited 0 collector.js 's/call: async/at: "100ms", &/'
+prints "only the start times that the design states"
+edited 0 collector.js 's/call: async/at: ["1s", "2min"], &/'
+edited 1 collector.js 's/call: async/at: ["4min", "6min"], &/'
+edited 2 collector.js 's/call: async/at: ["6min", "4min"], &/'
+notes "the option at of user needs a time, or a range"
+# Beside a stated time, it is another workload.
+edited 0 collector.js 's/gc: Gc,/viewer: Client.with({ at: "1s", call: ({ s3 }) => s3.get("blob") }), &/'
+prints "holds as written, but fails with another start time"
+# A fast loop beside the collector does not hide it, and a collector that deletes nothing passes.
+edited 1 collector.js 's/start(ctx) { /&ctx.every("1s", () => ctx.parts.s3.get("status")); /'
+edited 0 collector.js 's/delete("blob")/delete("other")/'
+prints "others were only sampled"
+expect 1 verify blocked-job.js --runs 200 --markdown report.md
+prints "No fault is needed."
+expect 1 verify day-old-orders.js --runs 200
+prints "It takes one fault"
+edited 0 day-old-orders.js 's/charge(n, 5)/charge(n, 5, { idempotencyKey: n })/; s/charge(id, 5)/charge(id, 5, { idempotencyKey: id })/'
+
+# Another workload is amber, unless the user asks for a robust design.
+for design in one-buyer buyer-and-viewer; do
+  expect 0 verify $design.js --runs 200 --out unwanted.json
+  prints "Result: holds as written, but fails with a second call"
+  prints "covers every start time"
+  [ ! -s unwanted.json ] || fail "--out writes only what makes the command fail"
+  replays stock
+done
+expect 1 verify one-buyer.js --runs 200 --robust --out bug.json --junit junit.xml
+grep -q "<failure" junit.xml || fail "--robust fails the JUnit report"
+expect 0 run bug.json
+expect 1 verify one-buyer.js --runs 200 --robust --json
+prints '"verdict": "not_as_expected"'
+edited 0 one-buyer.js 's/attempts: 1,/& calls: 1,/' --robust
+omits "a second call"
+edited 0 one-buyer.js 's/tx.get("stock", 1)/tx.get("stock", 1, { forUpdate: true })/' --robust
+prints "Also passed    a second call"
+edited 0 one-buyer.js 's/tx.get("stock", 1)/tx.get("stock", n)/' --robust
+prints "the script throws with a second call"
+expect 0 verify patient-caller.js --runs 600
+prints "Result: holds as written, but fails with a caller that waits longer"
+replays no_lost_like
+runs=600 edited 0 patient-caller.js 's/Like({ user: n })/Like({ user: n }, { timeout: "3s" })/' --robust
+
+# An assumption gets one line, and its run on request.
+expect 0 verify login-limit-fixed.js --runs 400 --robust
+prints "Relies on      no fault outlasts the 5min expiry in redis; otherwise limited is violated"
+omits "Why:"
+expect 0 verify login-limit-fixed.js --runs 400 --assumptions
+prints "· limited (safety): holds only if no fault outlasts"
+replays limited
+edited 0 login-limit-fixed.js 's/^});/}, { longestFault: "1min" });/'
+omits "outlasts"
+expect 0 verify server-error.js --runs 600 --assumptions
+prints "never returns a server error"
+prints "The option pay.errors is true."
+expect 0 verify clock-skew.js --runs 600
+prints "Relies on      the clocks agree"
+
+# A scenario file can change a default, but only one that exists.
+for defaults in '{"db.rowOrdr": "any"}' '{"db.rowOrder": "none"}' '{"timeout": "soon"}' '[1]'; do
+  echo '{"netsplit": 2, "code": {"file": "one-buyer.js"}, "nodes": [{"name": "shop", "role": "shop"}], "defaults": '"$defaults}" >bad.json
+  expect 2 run bad.json
+done
+
+# A finding says which calls it leaves out, and names a delayed message as such.
+expect 1 verify commit-unknown-wrong.js --runs 5000
+prints "The run leaves out the call of job"
+expect 1 verify search-zombie.js --runs 200
+prints "queue: a delayed message becomes available"
+
+# No template passes by doing nothing.
+while read -r template property edit; do
+  expect 0 new "$template-template.js" --from "$template"
+  edited 1 "$template-template.js" "$edit" --property "$property"
+done <<'EDITS'
+checkout confirmed_orders_are_charged s/const saved = await cache.get(order);/const saved = !await cache.set(order, 1, { ifAbsent: true });/
+stock sold_items_leave_stock s/if (left < 1) throw new Failure("sold out");/return;/
+recharge low_balance_is_recharged s/await payments.charge(account, 20);//
+EDITS
+
+[ "$failures" = 0 ]

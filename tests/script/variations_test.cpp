@@ -1,0 +1,172 @@
+// Generated races against a brute-force oracle, which simulates every start time and every distance
+// on a fine grid. NETSPLIT_DESIGNS sets the number of designs.
+#include <doctest/doctest.h>
+
+#include <cstdint>
+#include <cstdlib>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "core/base/rng.h"
+#include "core/scenario/registry.h"
+#include "core/scenario/scenario.h"
+#include "core/script/engine/script_protocols.h"
+#include "core/search/finding_replay.h"
+#include "core/search/verify.h"
+
+namespace netsplit::test::variations_test {
+namespace {
+
+constexpr Time grid_us = milliseconds(40);  // every race lasts for a round trip, which takes 100 ms
+
+std::uint64_t design_count() {
+  const char* wanted = std::getenv("NETSPLIT_DESIGNS");
+  return wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : 12;
+}
+
+// Calls and sleeps that take time, and have no effect.
+std::string padding(Rng& rng) {
+  std::string code;
+  for (std::uint32_t i = rng.below(3); i > 0; --i) {
+    code += rng.below(2) == 0
+                ? "await cache.get('other');"
+                : "await ctx.sleep('" + std::to_string(30 + 20 * rng.below(20)) + "ms');";
+  }
+  return code;
+}
+
+// Adds one to a counter, either in one step or with a read and a write.
+std::string increment(Rng& rng, bool is_atomic) {
+  const std::string before = padding(rng);
+  const std::string change = is_atomic ? "await cache.increment('n', 1);"
+                                       : "const n = await cache.get('n') ?? 0;" + padding(rng) +
+                                             "await cache.set('n', n + 1);";
+  return before + change + "this.done += 1;";
+}
+
+// `client` and `task` are options of the client and members of the service.
+std::string counter_design(const std::string& handler, const std::string& task,
+                           const std::string& client) {
+  return "import { Cache, Client, design } from 'netsplit/parts';\n"
+         "export class App { done = 0; async Add(ctx) { const { cache } = ctx.parts;" +
+         handler + "}" + task +
+         "}\n"
+         "export const scenario = design({ app: App, cache: Cache, user: Client.with({" +
+         client +
+         " call: ({ app }) => app.Add({}) }) }, { faultModel: {} });\n"
+         "export const always = { counted({ parts: { app, cache } }) {"
+         " if (app.done > (cache.value('n') ?? 0)) return 'An update is lost.'; } };";
+}
+
+Scenario parsed(const std::string& source) {
+  script::run_scripts();
+  Result<Scenario> scenario = parse_scenario(source, "design.js");
+  REQUIRE_MESSAGE(scenario.ok(), (scenario.ok() ? "" : scenario.error()));
+  return std::move(scenario).value();
+}
+
+bool violates(Setup setup) {
+  const std::unique_ptr<Session> run = make_session(setup).value();
+  run->run_unrecorded(std::make_shared<const Setup>(std::move(setup)));
+  return run->properties().front().standing == PropertyStatus::violated;
+}
+
+VerifyReport verified(const Scenario& scenario) {
+  VerifyRequest request;
+  request.runs_max = 20;
+  return verify_scenario(scenario, request, {}).value();
+}
+
+const VerifiedProperty* failure_with(const VerifyReport& report, Variation::Kind kind) {
+  for (const TriedVariation& one : report.variations) {
+    if (one.kind == kind && one.violated) return &*one.violated;
+  }
+  return nullptr;
+}
+
+void check_reopens(const VerifiedProperty& violated) {
+  const std::string file = write_scenario(violated.counterexample->found.scenario);
+  CHECK(violates(parse_scenario(file, "found.json").value().setup));
+}
+
+}  // namespace
+
+TEST_CASE(
+    "variations: a race with a periodic task is found if and only if some start time has it") {
+  std::uint64_t races = 0;
+  for (std::uint64_t seed = 1; seed <= design_count(); ++seed) {
+    Rng rng(seed, 1, 0);
+    const Time period_us = seconds(20 + rng.below(4'000));
+    const std::string handler = increment(rng, rng.below(3) != 0);
+    const std::string task = "start(ctx) { ctx.every('" + format_duration(period_us) +
+                             "', async () => { const { cache } = ctx.parts;" +
+                             increment(rng, rng.below(2) == 0) + "}); }";
+    const std::string source = counter_design(handler, task, "calls: 1,");
+    INFO(source);
+    const Scenario design = parsed(source);
+    bool has_race = false;
+    for (Time at_us = period_us - seconds(3); at_us < period_us + seconds(3); at_us += grid_us) {
+      Setup setup = design.setup;
+      setup.script.front().at_us = at_us + 1;
+      setup.until_us = period_us + seconds(10);
+      has_race = has_race || violates(setup);
+    }
+    races += has_race ? 1 : 0;
+    const VerifyReport report = verified(design);
+    REQUIRE(report.properties.front().fails() == has_race);
+    if (has_race) check_reopens(report.properties.front());
+    CHECK(verified(parsed(counter_design(handler, task, "calls: 1, at: '100ms',"))).verdict() ==
+          RunVerdict::as_expected);
+  }
+  CHECK((races > 0 && races < design_count()));
+}
+
+TEST_CASE("variations: a second call fails if and only if it does so at some distance") {
+  std::uint64_t races = 0;
+  for (std::uint64_t seed = 1; seed <= design_count(); ++seed) {
+    Rng rng(seed, 2, 0);
+    // The first and the second call take different paths, so a short distance need not race.
+    const std::string handler = "if (this.begun++ === 0) {" + padding(rng) + padding(rng) +
+                                increment(rng, rng.below(2) == 0) + "} else {" +
+                                increment(rng, rng.below(3) != 0) + "}";
+    const std::string source = counter_design(handler, "begun = 0;", "attempts: 1,");
+    INFO(source);
+    Setup twice = parsed(counter_design(handler, "begun = 0;", "attempts: 1, calls: 2,")).setup;
+    bool has_race = false;
+    for (Time distance_us = 1; distance_us < seconds(4); distance_us += grid_us) {
+      twice.script.back().at_us = twice.script.front().at_us + distance_us;
+      has_race = has_race || violates(twice);
+    }
+    races += has_race ? 1 : 0;
+    const VerifyReport report = verified(parsed(source));
+    CHECK(report.verdict() == RunVerdict::as_expected);
+    const VerifiedProperty* failure = failure_with(report, Variation::Kind::second_call);
+    REQUIRE((failure != nullptr) == has_race);
+    if (has_race) check_reopens(*failure);
+  }
+  CHECK((races > 0 && races < design_count()));
+}
+
+TEST_CASE("variations: a finding follows an edit, until the design states what it had varied") {
+  const std::string racy =
+      "const n = await cache.get('n') ?? 0;"
+      "await cache.set('n', n + 1); this.done += 1;";
+  const Scenario design = parsed(counter_design(racy, "", ""));
+  const VerifyReport report = verified(design);
+  const VerifiedProperty* failure = failure_with(report, Variation::Kind::second_call);
+  REQUIRE(failure != nullptr);
+  const auto outcome = [&](const std::string& handler, const std::string& client) {
+    return replay_finding(design, failure->counterexample->found.scenario, "counted",
+                          parsed(counter_design(handler, "", client)))
+        .value()
+        .outcome;
+  };
+  using Outcome = FindingReplay::Outcome;
+  CHECK(outcome("await ctx.sleep('1s');" + racy, "") == Outcome::still_fails);
+  CHECK(outcome("await ctx.parts.cache.increment('n', 1); this.done += 1;", "") ==
+        Outcome::now_passes);
+  CHECK(outcome(racy, "calls: 1,") == Outcome::no_longer_applies);
+}
+
+}  // namespace netsplit::test::variations_test
