@@ -21,11 +21,7 @@ std::vector<std::string> desktop_arguments(const VerifyOptions& options, const V
 }  // namespace
 
 void open_finding(const VerifyOptions& options, const Verification& done) {
-  VerifyOptions robust = options;
-  robust.request.is_robust = true;
-  const VerifiedProperty* shown = done.first_finding(robust);
-  if (shown == nullptr) return;
-  const FoundScenario& found = shown->counterexample->found;
+  const FoundScenario& found = done.first_finding(options)->counterexample->found;
   if (found.link.empty()) {
     return note("--open: the finding has no share link (" + found.no_link +
                 "); save it with --out, and open that file");

@@ -59,6 +59,14 @@ VerifyRequest request_for(const VerifyOptions& options, const std::string& what)
   return request;
 }
 
+// An untitled script is headed with the name of its file.
+Scenario with_heading(const VerifyOptions& options, const Verification& done) {
+  Scenario scenario = done.scenario;
+  const std::string file = request_for(options, done.what).file;
+  if (!file.empty() && scenario.title == untitled_script) scenario.title = file;
+  return scenario;
+}
+
 std::vector<std::string*> links_in(VerifyReport& report) {
   std::vector<std::string*> links;
   const auto add = [&](VerifiedProperty& property) {
@@ -154,8 +162,6 @@ Result<Verification> run_verification(const VerifyOptions& options, const std::s
       [&](const VerifyReport& so_far) { progress.show(so_far, control.elapsed_ms()); });
   if (!report) return report.failure();
   Verification done{what, std::move(scenario), std::move(report).value(), control.elapsed_ms(), {}};
-  const std::string file = request_for(options, what).file;
-  if (!file.empty() && done.scenario.title == untitled_script) done.scenario.title = file;
   done.warnings = warning_lines(what, done.scenario.setup);
   return done;
 }
@@ -170,8 +176,9 @@ void print_verification(const VerifyOptions& options, const Verification& done,
                         const std::string& out) {
   constexpr std::size_t label_columns = 15;
   const VerifyReport report = with_full_urls(done.report, options.page_address());
-  std::string text = report_heading(done.scenario) + "Result: " + headline_of(options, done) +
-                     "\n\n" + verified_properties_text(report, options.assumptions);
+  std::string text = report_heading(with_heading(options, done)) +
+                     "Result: " + headline_of(options, done) + "\n\n" +
+                     verified_properties_text(report, options.assumptions);
   std::vector<CoverageLine> lines = verify_coverage(done.scenario, report, done.elapsed_ms);
   const auto relied = std::ssize(failed_variations(report, Variation::Consequence::assumption));
   if (relied > 0 && !options.assumptions)
@@ -193,8 +200,8 @@ std::string verification_json(const VerifyOptions& options, const Verification& 
 }
 
 std::string verification_markdown(const VerifyOptions& options, const Verification& done) {
-  return verify_markdown(done.scenario, with_full_urls(done.report, options.page_address()),
-                         done.elapsed_ms);
+  return verify_markdown(with_heading(options, done),
+                         with_full_urls(done.report, options.page_address()), done.elapsed_ms);
 }
 
 std::vector<TestCase> verification_tests(const VerifyOptions& options, const Verification& done) {

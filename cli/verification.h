@@ -86,8 +86,8 @@ class VerifyFiles {
   std::string code_file_;
 };
 
-// Shows the first violation in the desktop app or a browser, or says on standard error why not
-// (open_finding.cpp). Without one, it shows the failure of a variation, if there is any.
+// Shows the first finding in the desktop app or a browser, or says on standard error why not
+// (open_finding.cpp). Requires: first_finding() is not null.
 void open_finding(const VerifyOptions& options, const Verification& done);
 
 int verify_many(const VerifyOptions& options);

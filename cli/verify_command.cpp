@@ -29,7 +29,7 @@ int verify_one(const VerifyOptions& options) {
     print_verification(options, done, options.out);
   }
   if (const Status saved = files.save(options, done); !saved) return refuse(saved.error());
-  if (options.open) open_finding(options, done);
+  if (options.open && done.first_finding(options) != nullptr) open_finding(options, done);
   if (is_interrupted()) end_as_interrupted();
   return conclude_verification(options, done);
 }

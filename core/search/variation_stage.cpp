@@ -26,7 +26,7 @@ std::uint64_t weighted_steps(const VariationSearch& search) {
   if (search.result.kind == Variation::Kind::long_wait && search.result.runs < sampled_runs_min)
     return 0;
   const bool is_assumption = search.result.consequence == Variation::Consequence::assumption;
-  return (search.steps() + 1) * (is_assumption ? 3 : 1);
+  return (search.steps() + 1) * (is_assumption ? 2 : 1);
 }
 
 }  // namespace

@@ -248,14 +248,15 @@ std::vector<Variation> WorkloadVariations::start_times() const {
   return variations;
 }
 
-// An overlap comes first, then a call that follows, and then one that follows each expiry.
+// An overlap comes first. The next calls follow at once, after any fault, and after each expiry.
 std::vector<Time> WorkloadVariations::distances_us(const Exercised& exercised) const {
   const Time margin = margin_us(own_);
   std::set<Time> timers_us;
   for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
     if (length_us < longest_fault_of(scenario_)) timers_us.insert(length_us + length_us / 10);
   }
-  std::vector<Time> distances{margin, call_steps_us_.back() - call_steps_us_.front() + margin};
+  std::vector<Time> distances{margin, call_steps_us_.back() - call_steps_us_.front() + margin,
+                              longest_fault_of(scenario_) + margin};
   append_spread(timers_us, distances.size() + 4, distances);
   append_spread(aligning_delays_us(call_steps_us_, call_steps_us_, margin), distances_max,
                 distances);
@@ -300,12 +301,18 @@ Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) con
     const std::int32_t role = varied_ == Varied::requests ? 0 : initial_.node_role(client.node);
     if (client.may_respace) sequences[role].insert(client.node);
   }
-  for (const Time distance_us : distances_us) {
-    for (const auto& [role, nodes] : sequences)
-      add_case(variation, with_distance(own_, nodes, distance_us), own_);
-    for (auto client = clients_.rbegin(); client != clients_.rend(); ++client) {
-      if (client->may_move && clients_.size() > 1)
-        add_case(variation, with_delayed_clients(own_, {client->node}, distance_us), own_);
+  // The clients of a group differ only in their numbers, so one of them is moved first.
+  std::map<std::int32_t, NodeId> last_of_role;
+  for (const Client& client : clients_) last_of_role[initial_.node_role(client.node)] = client.node;
+  for (const bool moves_last : {true, false}) {
+    for (const Time distance_us : distances_us) {
+      for (const auto& [role, nodes] : sequences)
+        add_case(variation, with_distance(own_, nodes, distance_us), own_);
+      for (const Client& client : clients_) {
+        const bool is_last = last_of_role[initial_.node_role(client.node)] == client.node;
+        if (client.may_move && clients_.size() > 1 && is_last == moves_last)
+          add_case(variation, with_delayed_clients(own_, {client.node}, distance_us), own_);
+      }
     }
   }
   return variation;

@@ -76,27 +76,24 @@ verifies 0 delay-bound.js
 prints "never struck: reorder"
 omits "covers reorder"
 
-# The setting that "Not tried" names finds the bug.
+# A pass names the assumptions that the design could depend on. Without them, it is violated.
 verifies 0 long-ttl.js
-prints 'the 5min expiry in locks: design(…, { longestFault: "10min" })'
+prints 'outlasts the 5min expiry in locks'
 after_edit 1 long-ttl.js 's/^});/}, { longestFault: "10min" });/'
 after_edit 0 long-ttl.js 's/5min/24h/; s/class Shop {/& async start(ctx) { for (;;) await ctx.sleep("1s"); }/'
-prints "the 24h timer in locks, which is too long to search"
+prints "the 24h expiry in locks, which is too long to search"
 omits "✓"
-verifies 0 slow-sweeper.js
-prints 'the 5min expiry in sweeper: design(…, { longestFault: "10min" })'
-after_edit 1 slow-sweeper.js 's/^});/}, { longestFault: "10min" });/'
+verifies 1 slow-sweeper.js
+prints "No fault is needed."
 verifies 0 key-lifetime.js
 prints 'the 5min expiry in pay'
 verifies 0 clock-skew.js
-prints 'clockSkew: "5s"'
-prints 'stores a longer deadline'
+prints 'deadline'
 omits "server error"
 after_edit 1 clock-skew.js '/design(/s/);$/, { clockSkew: "5s" });/'
 verifies 0 server-error.js
-prints "a server error from pay: .with({ errors: true })"
-prints "a second client"
-omits "clock"
+prints "server error"
+omits "clock skew"
 omits "expiry"
 after_edit 1 server-error.js 's/pay: Payments/&.with({ errors: true })/'
 
@@ -153,6 +150,7 @@ prints "a server error from bucket"
 for design in "$(dirname "$0")"/../designs/corpus/*.js; do
   case $design in
     *-fixed.js) expect 0 verify "$design" --runs 150 ;;
+    */commit-unknown-wrong.js) ;; # It needs more runs; see variations_test.sh.
     *) expect 1 verify "$design" --runs 400 ;;
   esac
 done

@@ -62,7 +62,7 @@ edited 0 renamed-handle.js 's/await stripe.refund(order, 50)/new Refunds(stripe)
 prints "Not exercised  api.refund (line 2)"
 
 expect 0 verify timer-named-timeout.js --runs 100
-prints "a fault that outlasts the 10min expiry in shop"
+prints "no fault outlasts the 10min timer in shop"
 expect 0 verify milliseconds.js --runs 100
 prints "✓ once"
 edited 1 milliseconds.js 's/60_000/500/'

@@ -26,7 +26,7 @@ import { Client, Payments, atMostOnce, design } from "netsplit/parts";
 import { pay } from "./pay.js";
 export class Shop { async Order(ctx) { await pay(ctx); } }
 export const scenario = design({ shop: Shop, payments: Payments,
-  customer: Client.with({ attempts: 1, call: ({ shop }) => shop.Order({}) }),
+  customer: Client.with({ attempts: 1, calls: 1, call: ({ shop }) => shop.Order({}) }),
 }, { faultModel: { loss: true } });
 export const always = {
   chargedOnce: atMostOnce(({ payments }) => payments.charged),

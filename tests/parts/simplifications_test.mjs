@@ -1,5 +1,5 @@
-// verify names a part's simplification only if a run has relied on it, and the setting that it
-// suggests finds the bug.
+// verify names a part's simplification only if a run has relied on it, and lifts it if the part has
+// an option for that.
 /* global Cache, Database, Email, Failure, Payments, Queue, Topic, given */
 import assert from 'node:assert/strict';
 import test from 'node:test';
@@ -9,9 +9,9 @@ function verify(description) {
   const { stdout, stderr, status } =
     netsplit('verify', description, '--json', '--threads', '1', '--runs', '200');
   assert.notEqual(status, 2, stderr);
-  const { not_tried } = JSON.parse(stdout);
-  const named = not_tried.filter(({ kind }) => kind === 'simplification');
-  return { status, stdout, named: named.map(({ what, setting }) => `${what}: ${setting}`).join('\n') };
+  const { variations } = JSON.parse(stdout);
+  const named = variations.filter(({ kind }) => kind === 'simplification');
+  return { status, stdout, named: named.map((one) => `${one.what}: ${one.status}`).join('\n') };
 }
 
 const no_faults = { faultModel: {} };
@@ -26,7 +26,7 @@ test('the order of rows', () => {
     ...no_faults,
   });
   for (const options of [{}, { orderBy: 'n' }]) {
-    assert.match(design({}, options).named, /^rows of db in another order than by id: .*rowOrder: "any"/);
+    assert.match(design({}, options).named, /^rows of db in another order than by id: failed/);
     assert.equal(design({ rowOrder: 'any' }, options).status, 1);
   }
   assert.equal(design({}, { orderBy: 'id' }).named, '');
@@ -47,7 +47,7 @@ test('a batch that Kafka may split', () => {
     always: () => ({ whole: ({ parts }) => parts.reader.split ? 'The batch was split.' : undefined }),
     ...no_faults,
   });
-  assert.match(design({}, [1, 2]).named, /^a batch of topic .*splits: true/);
+  assert.match(design({}, [1, 2]).named, /^a batch of topic .*: failed/);
   assert.equal(design({ splits: true }, [1, 2]).status, 1);
   assert.equal(design({}, [1]).named, '');
 });
@@ -66,7 +66,7 @@ test('a webhook that Stripe gives up, which only a liveness property can notice'
     always: holds, eventually, until: '2min', ...no_faults,
   });
   const arrives = () => ({ arrives: ({ parts }) => parts.shop.attempts < 3 ? 'It was lost.' : undefined });
-  assert.match(design({}, arrives).named, /^a webhook that pay stops repeating: .*webhookAttempts: 2/);
+  assert.match(design({}, arrives).named, /^a webhook that pay stops repeating: failed/);
   assert.equal(design({ webhookAttempts: 2 }, arrives).status, 1);
   assert.equal(design({}).named, '');
 });

@@ -190,6 +190,7 @@ TEST_CASE("translation: all that is told of an experiment has its German, and no
   std::set<std::string>& of_protocols = told["protocols"];
   take_protocols(of_protocols);
   of_protocols.insert({"on", "off"});
+  of_protocols.insert("confirmed_orders_are_charged");  // of the checkout, which is no experiment
   for (const std::string_view action : enumerator_names<Action>()) of_protocols.emplace(action);
   for (const Topic& topic : topics()) of_protocols.emplace(topic.name);
   for (const CourseStep& step : course()) of_protocols.emplace(step.learned);
