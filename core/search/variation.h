@@ -1,6 +1,7 @@
 // Something that can happen to a design in reality, but that its scenario or a part leaves out.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -38,6 +39,14 @@ struct Variation {
   Phrase assumption = {};      // "payments never returns a server error"
   std::string statement = {};  // the code that would rule it out
 
+  // Every case runs without faults. The first cases also get single faults, and the very first gets
+  // random runs.
+  struct Effort {
+    std::size_t cases_with_faults = 12;
+    std::uint64_t faults_per_case = 300;  // if there are several cases
+    std::uint64_t random_runs = 300;
+  };
+  Effort effort = {};
   // The setups to search, with the most promising first. Empty if `verify` cannot try it.
   std::vector<Setup> cases = {};
   std::optional<check::FaultModel> fault_model = {};  // if it differs from the scenario's

@@ -15,10 +15,7 @@ constexpr std::size_t plain_runs_per_turn = 16;
 // After its last request, a run without faults continues until its tasks have had these rounds.
 constexpr int plain_run_rounds = 4;
 constexpr std::uint64_t plain_run_steps = 400;
-constexpr std::size_t cases_with_faults_max = 12;
 constexpr std::uint64_t faults_per_turn = 16;
-constexpr std::uint64_t faults_per_later_case = 300;
-constexpr std::uint64_t variation_random_runs = 300;
 constexpr std::uint64_t random_prefix_steps_max = 2'000;  // every random run repeats them
 constexpr std::uint64_t tested_forecasts_max = 3;
 
@@ -51,7 +48,7 @@ VariationSearch::VariationSearch(Variation variation, const Scenario& scenario,
                                  const SearchControl& control)
     : scenario_(scenario), own_(own), control_(control), cases_(std::move(variation.cases)) {
   static_cast<Variation&>(result) = std::move(variation);
-  options_ = {{}, fault_model(), seed, variation_random_runs};
+  options_ = {{}, fault_model(), seed, result.effort.random_runs};
 }
 
 const std::optional<check::FaultModel>& VariationSearch::fault_model() const {
@@ -66,15 +63,15 @@ Scenario VariationSearch::latest_case() const {
 }
 
 bool VariationSearch::has_single_faults() const {
-  if (next_case_ < std::min(cases_.size(), cases_with_faults_max)) return true;
+  if (next_case_ < std::min(cases_.size(), result.effort.cases_with_faults)) return true;
   return single_ != nullptr;
 }
 
 bool VariationSearch::has_random_runs() const {
   const bool is_far = first_prefix_steps_ > random_prefix_steps_max;
-  return result.kind != Variation::Kind::long_wait && !is_far &&
-         (random_ == nullptr ||
-          (random_->report().runs < variation_random_runs && !throwing_.contains(random_case_)));
+  return result.effort.random_runs > 0 && !is_far &&
+         (random_ == nullptr || (random_->report().runs < result.effort.random_runs &&
+                                 !throwing_.contains(random_case_)));
 }
 
 bool VariationSearch::has_work() const {
@@ -197,7 +194,7 @@ std::optional<fuzz::Finding> VariationSearch::take_single_fault_turn(
   keep_only(properties, *initial_, stage);
   const fuzz::SingleFaultReport before = stage.report();
   if (!stage.has_work() || throwing_.contains(latest_) ||
-      (before.runs >= faults_per_later_case && cases_.size() > 1)) {
+      (before.runs >= result.effort.faults_per_case && cases_.size() > 1)) {
     result.has_all_faults = result.has_all_faults || !throwing_.contains(latest_);
     single_.reset();
     return std::nullopt;

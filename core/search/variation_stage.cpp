@@ -15,6 +15,7 @@ namespace netsplit {
 namespace {
 
 constexpr std::int64_t variation_time_divisor = 5;
+constexpr std::uint64_t graded_variation_runs = 400;
 
 bool counts_as_written(const VariationSearch& search) {
   return search.result.consequence == Variation::Consequence::violation;
@@ -110,9 +111,11 @@ std::vector<std::string> VariationStage::open_properties(const VariationSearch& 
 VariationSearch* VariationStage::next_search() const {
   std::uint64_t runs = 0;
   for (const std::unique_ptr<VariationSearch>& search : searches_) runs += search->result.runs;
+  const std::uint64_t runs_max =
+      std::max(request_.runs_max, request_.varied == Varied::requests ? graded_variation_runs : 0);
   VariationSearch* next = nullptr;
   for (const std::unique_ptr<VariationSearch>& search : searches_) {
-    const bool is_allowed = search->has_plain_runs() || runs < request_.runs_max;
+    const bool is_allowed = search->has_plain_runs() || runs < runs_max;
     if (is_allowed && search->has_work() && !open_properties(*search).empty() &&
         (next == nullptr || weighted_steps(*search) < weighted_steps(*next)))
       next = search.get();

@@ -116,6 +116,15 @@ void add_case(Variation& variation, Setup setup, const Setup& own) {
     cases.push_back(std::move(setup));
 }
 
+std::optional<check::FaultModel> with_only_delays(const std::optional<check::FaultModel>& given) {
+  const check::FaultModel model = given.value_or(check::default_fault_model());
+  constexpr check::FaultKind delay = check::FaultKind::reorder;
+  if (!model.allows(delay)) return given;
+  check::FaultModel delays;
+  delays.kinds[static_cast<std::size_t>(delay)] = model.bounds(delay);
+  return delays;
+}
+
 bool reads_clock(const Session& initial, const SearchControl& control) {
   const std::unique_ptr<Session> run = initial.clone();
   return finish_run(*run, control) && clock_reads_of(*run).value_or(0) > 0;
@@ -225,6 +234,7 @@ std::vector<Variation> WorkloadVariations::start_times() const {
         movable.size() < clients_.size() || requests_of(own_).size() < own_.script.size();
     all.consequence = has_stated_time && varied_ == Varied::unstated ? Consequence::workload
                                                                      : Consequence::violation;
+    if (varied_ == Varied::requests) all.effort = {0, 0, 0};
     all.statement = "Client.with({ at: \"100ms\" })";
     all.is_irrelevant = !has_stated_time && all.cases.empty() && all.gap.empty() &&
                         is_passive(initial_, *all.background, control_);
@@ -257,6 +267,10 @@ std::vector<Time> WorkloadVariations::distances_us(const Exercised& exercised) c
   }
   std::vector<Time> distances{margin, call_steps_us_.back() - call_steps_us_.front() + margin,
                               longest_fault_of(scenario_) + margin};
+  if (varied_ == Varied::requests) {
+    const Time round_trip_us = 2 * check::slowest_link_us(own_);
+    distances = {2 * round_trip_us + margin, 4 * round_trip_us + margin, margin};
+  }
   append_spread(timers_us, distances.size() + 4, distances);
   append_spread(aligning_delays_us(call_steps_us_, call_steps_us_, margin), distances_max,
                 distances);
@@ -295,6 +309,11 @@ Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) con
                       {},
                       varied_ == Varied::requests ? Consequence::violation : Consequence::workload};
   variation.statement = "Client.with({ at: …, every: … })";
+  if (varied_ == Varied::requests) {
+    // The grader has few runs, and delays decide the order of requests that are close together.
+    variation.effort = {.faults_per_case = 130, .random_runs = 0};
+    variation.fault_model = with_only_delays(scenario_.fault_model);
+  }
   // The grader's requests form one sequence, and a design has one for each kind of client.
   std::map<std::int32_t, std::set<NodeId>> sequences;
   for (const Client& client : clients_) {
@@ -309,7 +328,8 @@ Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) con
       for (const auto& [role, nodes] : sequences)
         add_case(variation, with_distance(own_, nodes, distance_us), own_);
       for (const Client& client : clients_) {
-        const bool is_last = last_of_role[initial_.node_role(client.node)] == client.node;
+        const bool is_last = varied_ != Varied::requests &&
+                             last_of_role[initial_.node_role(client.node)] == client.node;
         if (client.may_move && clients_.size() > 1 && is_last == moves_last)
           add_case(variation, with_delayed_clients(own_, {client.node}, distance_us), own_);
       }
@@ -329,6 +349,7 @@ std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) co
       variations.push_back({.kind = VariationKind::long_wait,
                             .what = phrase("a wait of hours or days"),
                             .consequence = Consequence::violation,
+                            .effort = {.random_runs = 0},
                             .cases = {own_}});
     }
     const Time patience_us = std::max(longest_fault_of(scenario_), seconds(30));

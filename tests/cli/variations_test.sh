@@ -94,6 +94,41 @@ prints "The run leaves out the call of job"
 expect 1 verify search-zombie.js --runs 200
 prints "queue: a delayed message becomes available"
 
+# The grader moves its requests. With the five seconds between them, the lazy write always arrives.
+cat >counter.js <<'END'
+import { Cache, Client, design } from "netsplit/parts";
+export class App {
+  busy = false;
+  async Add(ctx) {
+    const { cache } = ctx.parts;
+    await ctx.until(() => !this.busy);
+    this.busy = true;
+    const n = await cache.get("n") ?? 0;
+    // BEGIN your code
+    // END your code
+    this.busy = false;
+  }
+}
+export const scenario = design({ user: Client.with({ call: ({ app }) => app.Add({}) }), app: App, cache: Cache });
+export const eventually = { counted: ({ parts }) => parts.cache.value("n") === 2 ? undefined : "A call is lost." };
+export const meters = { count: ({ parts }) => parts.cache.value("n") ?? 0 };
+END
+cat >counter.json <<'END'
+{"netsplit": 2, "title": "Count", "code": {"file": "counter.js"}, "network": {"latency": "50ms"},
+ "nodes": [{"name": "user", "role": "client"}, {"name": "app", "role": "app"}, {"name": "cache", "role": "cache"}],
+ "script": [{"at": "100ms", "request": "submit", "node": "user", "arguments": {"value": 1}},
+            {"at": "5s", "request": "submit", "node": "user", "arguments": {"value": 2}}],
+ "fault_model": {"reorder": {"max_duration": "300ms"}},
+ "challenge": {"kind": "fix_it", "goal": "Count both calls.", "properties": ["counted"], "timed": true, "runs": 100,
+               "cost": {"measure": "count", "max": 2}}}
+END
+mkdir attempts
+sed 's|// BEGIN your code|&\nawait cache.set("n", n + 1);|' counter.js >attempts/awaited.js
+sed 's|// BEGIN your code|&\ncache.set("n", n + 1).catch(() => {});|' counter.js >attempts/lazy.js
+"$netsplit" grade counter.json attempts --csv - >out 2>err
+grep -q '^awaited[^,]*,yes,' out || fail "the awaited write solves the challenge"
+grep -q '^lazy[^,]*,no,.*requests come at other times' out || fail "the lazy write fails at another distance"
+
 # No template passes by doing nothing.
 while read -r template property edit; do
   expect 0 new "$template-template.js" --from "$template"

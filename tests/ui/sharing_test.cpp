@@ -133,10 +133,13 @@ TEST_CASE("sharing: the picture of a pass has the whole verdict, and the design'
   fix_double_charge(tab);
   tab.command("verify");
   tab.rest();
+  tab.command("design:details");
+  tab.rest();
+  check_shared(tab, 1366, 768);
   tab.command("save_picture:svg");
   const picture::Picture saved = tab.workspace().draw_picture();
-  CHECK(has(tab.window().files["checkout.svg"], ">What was not tried<"));
-  CHECK(saved.height > 600);
+  CHECK(has(tab.window().files["checkout.svg"], ">What was tried<"));
+  CHECK(saved.height > 500);
   CHECK(saved.height < 1500);
 }
 
