@@ -23,6 +23,7 @@ constexpr std::size_t background_timers_max = 8;
 constexpr std::size_t rounds_per_timer = 2;  // the first round may find the initial data
 constexpr Time latencies_per_round = 12;
 constexpr std::size_t request_steps_max = 40;
+constexpr std::uint64_t rare_round_steps = 2'000;
 
 std::set<Time> step_times_us(const Session& initial, Setup setup, Time end_us,
                              const SearchControl& control) {
@@ -43,6 +44,25 @@ std::vector<Time> round_from(Time begin_us, Time latency_us) {
     steps_us.push_back(begin_us + hop * latency_us);
   return steps_us;
 }
+
+// A task may do its work only in every tenth round, or at one hour of the day. Such a round sends
+// a kind of message that no earlier round has sent.
+class NewMessageFinder {
+ public:
+  void observe(const Session& run) {
+    if (std::exchange(sent_, run.counters().sent) == run.counters().sent) return;
+    for (const MessageView& message : run.messages()) {
+      if (kinds_.emplace(message.from, message.to, message.kind).second)
+        times_us_.insert(message.sent_us);
+    }
+  }
+  const std::set<Time>& times_us() const { return times_us_; }
+
+ private:
+  std::uint64_t sent_ = 0;
+  std::set<std::tuple<NodeId, NodeId, std::uint16_t>> kinds_;
+  std::set<Time> times_us_;
+};
 
 }  // namespace
 
@@ -70,9 +90,16 @@ BackgroundActivity background_activity(const Session& initial, const Setup& setu
   // A timer's next round is known once the timer is set again, which may follow a few calls.
   const Time settling_us = std::max(initial.setup().until_us, seconds(10));
   Time end_us = settling_us;
-  while (run->next_due_us() <= end_us && run->steps() < background_steps_max &&
-         !control.should_stop_at(run->steps()) && handler_error(run->properties()) == nullptr &&
-         run->step_unrecorded()) {
+  NewMessageFinder new_messages;
+  const auto step_until = [&](Time limit_us, std::uint64_t steps_max) {
+    if (run->next_due_us() > limit_us || run->steps() >= steps_max ||
+        control.should_stop_at(run->steps()) || handler_error(run->properties()) != nullptr ||
+        !run->step_unrecorded())
+      return false;
+    new_messages.observe(*run);
+    return true;
+  };
+  while (step_until(end_us, background_steps_max)) {
     for (const TimerView& timer : run->timers()) {
       if (timer.set_us != run->now_us()) continue;
       const Time length_us = timer.due_us - timer.set_us;
@@ -98,6 +125,9 @@ BackgroundActivity background_activity(const Session& initial, const Setup& setu
       });
     }
   }
+  const std::uint64_t steps_max = run->steps() + rare_round_steps;
+  while (step_until(std::min(reach_us, start_time_max_us), steps_max)) {
+  }
   const Time latency_us = std::max<Time>(check::slowest_link_us(setup), 1);
   std::set<Time> begins_us;
   const auto add_round = [&](Time begin_us) {
@@ -107,6 +137,13 @@ BackgroundActivity background_activity(const Session& initial, const Setup& setu
   for (const auto& [key, times_us] : due_times_us) {
     if (begins_us.size() >= background_timers_max * rounds_per_timer) break;
     std::for_each(times_us.begin(), times_us.end(), add_round);
+  }
+  for (const Time sent_us : new_messages.times_us()) {
+    const auto earlier = begins_us.lower_bound(sent_us - latencies_per_round * latency_us);
+    const bool is_known = earlier != begins_us.end() && *earlier <= sent_us;
+    if (is_known || sent_us <= settling_us) continue;
+    add_round(sent_us);
+    std::rotate(found.rounds_us.begin(), found.rounds_us.end() - 1, found.rounds_us.end());
   }
   for (const Input& entry : setup.script) {
     if (entry.at_us < reach_us && begins_us.size() < 2 * background_timers_max * rounds_per_timer)

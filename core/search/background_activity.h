@@ -9,9 +9,12 @@
 
 namespace netsplit {
 
+// A case ends before this time, which leaves room for the faults and the recovery of its runs.
+inline constexpr Time start_time_max_us = check::search_end_max_us / 8;
+
 struct BackgroundActivity {
-  // The first rounds of each periodic task or timer, and each entry of the schedule. A round lists
-  // the times of its steps. The rounds of slow tasks come first.
+  // The first rounds of each periodic task or timer, the later rounds that do something new, and
+  // each entry of the schedule. A round lists the times of its steps. Rare rounds come first.
   std::vector<std::vector<Time>> rounds_us;
   Time unreached_timer_us = 0;  // the length of a timer that fires only after too many steps
 };

@@ -147,7 +147,7 @@ Setup VerifyFindings::continued(const VerifiedProperty& violated) const {
     if (entry.at_us > run.until_us || std::none_of(run.script.begin(), run.script.end(), is_same))
       check::insert_by_time(run.script, entry);
   }
-  run.until_us += own.until_us;
+  run.until_us = std::min(run.until_us + own.until_us, check::search_end_max_us);
   return run;
 }
 

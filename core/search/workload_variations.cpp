@@ -22,6 +22,7 @@ using Consequence = Variation::Consequence;
 
 constexpr std::size_t starts_per_round_max = 40;
 constexpr std::size_t distances_max = 48;
+constexpr std::int64_t distance_steps_max = 1'000;
 constexpr Time usual_fault_us = seconds(60);  // stands in for a fault without a bound
 constexpr Time default_call_timeout_us = seconds(3);
 
@@ -111,7 +112,7 @@ Setup with_distance(const Setup& own, const std::set<NodeId>& clients, Time dist
 
 void add_case(Variation& variation, Setup setup, const Setup& own) {
   std::vector<Setup>& cases = variation.cases;
-  if (setup.script != own.script && setup.until_us < check::search_end_max_us / 8 &&
+  if (setup.script != own.script && setup.until_us < start_time_max_us &&
       std::find(cases.begin(), cases.end(), setup) == cases.end())
     cases.push_back(std::move(setup));
 }
@@ -277,6 +278,19 @@ std::vector<Time> WorkloadVariations::distances_us(const Exercised& exercised) c
   return distances;
 }
 
+// The first call may start a long timer of a service, whose work then meets the second call.
+std::vector<Time> WorkloadVariations::distances_to_timers_us(const Exercised& exercised) const {
+  const Time fault_us = longest_fault_of(scenario_);
+  std::vector<Time> distances;
+  for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
+    const DesignInfo* design = initial_.protocol().design;
+    if (design != nullptr && design->part_of(initial_.node_role(timer.first)) == nullptr &&
+        length_us >= fault_us && length_us <= activity_.affordable_us(distance_steps_max))
+      distances.insert(distances.end(), {length_us, length_us - fault_us * 9 / 10});
+  }
+  return distances;
+}
+
 Variation WorkloadVariations::second_call(const std::vector<Time>& distances_us) const {
   Variation variation{VariationKind::second_call, phrase("a second call"),
                       "Client.with({ calls: 2 })", Consequence::workload};
@@ -342,7 +356,10 @@ std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) co
   std::vector<Variation> variations;
   if (!clients_.empty()) {
     const std::vector<Time> distances = distances_us(exercised);
-    variations = {second_call(distances), spacing(distances)};
+    std::vector<Time> with_timers = distances_to_timers_us(exercised);
+    with_timers.insert(with_timers.begin(), distances.front());
+    with_timers.insert(with_timers.end(), distances.begin() + 1, distances.end());
+    variations = {second_call(with_timers), spacing(distances)};
   }
   if (varied_ == Varied::unstated && declared_design(scenario_, initial_)) {
     if (!activity_.goes_idle) {

@@ -42,6 +42,7 @@ class WorkloadVariations {
   std::set<NodeId> clients_where(bool (*test)(const Client&)) const;
   Variation start_time(const std::set<NodeId>& moved, Time delay_max_us) const;
   std::vector<Time> distances_us(const Exercised& exercised) const;
+  std::vector<Time> distances_to_timers_us(const Exercised& exercised) const;
   Variation second_call(const std::vector<Time>& distances_us) const;
   Variation spacing(const std::vector<Time>& distances_us) const;
 

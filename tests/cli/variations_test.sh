@@ -37,6 +37,11 @@ prints "holds as written, but fails with another start time"
 edited 1 collector.js 's/start(ctx) { /&ctx.every("1s", () => ctx.parts.s3.get("status")); /'
 edited 0 collector.js 's/delete("blob")/delete("other")/'
 prints "others were only sampled"
+# A task may work only in some of its rounds.
+edited 1 collector.js 's/ctx.every("5min", async () => {/ctx.every("1min", async () => { if (++this.round % 7 > 0) return;/; s/class Gc {/& round = 0;/'
+edited 1 collector.js 's/ctx.every("5min", async () => {/ctx.every("1h", async () => { if (Math.floor(Date.now() \/ 3600000) !== 5) return;/'
+# A late start leaves no room to continue the run as long again.
+runs=50 edited 1 one-buyer.js 's/attempts: 1,/at: "200h", &/; s/left < 1/false/; s/add: -1/add: -2/'
 expect 1 verify blocked-job.js --runs 200 --markdown report.md
 prints "No fault is needed."
 expect 1 verify day-old-orders.js --runs 200
@@ -103,11 +108,12 @@ export class App {
     const { cache } = ctx.parts;
     await ctx.until(() => !this.busy);
     this.busy = true;
-    const n = await cache.get("n") ?? 0;
-    // BEGIN your code
-    // END your code
+    await this.store(cache, (await cache.get("n") ?? 0) + 1);
     this.busy = false;
   }
+  // BEGIN your code
+  store(cache, n) {}
+  // END your code
 }
 export const scenario = design({ user: Client.with({ call: ({ app }) => app.Add({}) }), app: App, cache: Cache });
 export const eventually = { counted: ({ parts }) => parts.cache.value("n") === 2 ? undefined : "A call is lost." };
@@ -123,8 +129,8 @@ cat >counter.json <<'END'
                "cost": {"measure": "count", "max": 2}}}
 END
 mkdir attempts
-sed 's|// BEGIN your code|&\nawait cache.set("n", n + 1);|' counter.js >attempts/awaited.js
-sed 's|// BEGIN your code|&\ncache.set("n", n + 1).catch(() => {});|' counter.js >attempts/lazy.js
+sed 's|n) {}|n) { return cache.set("n", n); }|' counter.js >attempts/awaited.js
+sed 's|n) {}|n) { cache.set("n", n).catch(() => {}); }|' counter.js >attempts/lazy.js
 "$netsplit" grade counter.json attempts --csv - >out 2>err
 grep -q '^awaited[^,]*,yes,' out || fail "the awaited write solves the challenge"
 grep -q '^lazy[^,]*,no,.*requests come at other times' out || fail "the lazy write fails at another distance"

@@ -135,12 +135,12 @@ TEST_CASE("sharing: the picture of a pass has the whole verdict, and the design'
   tab.rest();
   tab.command("design:details");
   tab.rest();
-  check_shared(tab, 1366, 768);
   tab.command("save_picture:svg");
   const picture::Picture saved = tab.workspace().draw_picture();
   CHECK(has(tab.window().files["checkout.svg"], ">What was tried<"));
   CHECK(saved.height > 500);
   CHECK(saved.height < 1500);
+  check_shared(tab, 1366, 768);
 }
 
 TEST_CASE("sharing: a video starts on every screen, and does not skip a lesson's task") {

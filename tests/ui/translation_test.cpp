@@ -19,6 +19,7 @@
 #include "core/scenario/challenge.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
+#include "core/script/embedded_texts.h"
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
 #include "ui/challenge/rules_and_reasons.h"
@@ -294,6 +295,7 @@ TEST_CASE("translation: every pattern of reasons.json is still used by a library
     const Code& code = netsplit::test::experiment(listed.id).setup.code;
     if (code.text != nullptr) scripts += *code.text;
   }
+  for (const std::string_view name : script::designs) scripts += script::template_text(name);
   const Files files = translations();
   for (const auto& entry : files.at("reasons")) {
     const std::string& pattern = entry.first;
