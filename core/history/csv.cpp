@@ -5,6 +5,7 @@
 
 #include "core/base/names.h"
 #include "core/history/edn.h"
+#include "core/history/number_spelling.h"
 
 namespace netsplit::check {
 namespace {
@@ -26,6 +27,7 @@ bool read_quoted_cell(std::string_view text, std::size_t& at, char separator, Cs
     return false;
   }
   row.cells.back() = std::move(content);
+  row.quoted.push_back(row.cells.size() - 1);
   at = std::min(end, text.size()) - 1;
   return true;
 }
@@ -43,14 +45,55 @@ std::string text_of(const std::string& words) {
   return written(text);
 }
 
-// The cell as a value: whole in EDN or JSON, or else a text.
-std::string value_of_cell(const std::string& cell) {
+// Whether the whole cell is a value in EDN or JSON. A comment or a stray comma makes it a string.
+bool is_notation(const std::string& cell) {
+  const Result<std::string_view> text = EdnReader(cell, {}).datum_text();
+  if (!text || text.value() != cell) return false;
+  const Result<Datum> datum = EdnReader(cell, {}).datum();
+  const bool is_tagged_atom = cell.starts_with('#') && cell.find_first_of("\"[({") == cell.npos;
+  return datum.ok() && !is_tagged_atom;
+}
+
+// The cell in EDN. A bare word is a string, both alone and in a list. Numbers keep their spelling.
+std::string value_of_cell(std::string cell) {
   if (cell.empty()) return "nil";
-  EdnReader reader(cell, {});
-  const Result<Datum> datum = reader.datum();
-  if (datum.ok() && !reader.more() && datum.value().kind != Datum::Kind::word)
-    return written(datum.value());
-  return text_of(cell);
+  if (whole_number(cell)) return cell;
+  if (!is_notation(cell)) return text_of(cell);
+  if (cell.find('\n') != cell.npos) cell = written(EdnReader(cell, {}).datum().value());
+  std::string edn;
+  std::size_t copied = 0;
+  for_each_atom(cell, [&](std::string_view atom) {
+    if (atom.front() == ':' || atom.front() == '#' || atom == "nil" || atom == "null" ||
+        atom == "true" || atom == "false" || canonical_number(atom))
+      return;
+    const auto begin = static_cast<std::size_t>(atom.data() - cell.data());
+    edn += cell.substr(copied, begin - copied) + text_of(std::string(atom));
+    copied = begin + atom.size();
+  });
+  return edn + cell.substr(copied);
+}
+
+// `appends`: the history appends to strings, so that 0 and 1 make 01, which is not a number.
+std::string edn_of_cell(const std::string& column, const std::string& content, bool is_quoted,
+                        bool appends) {
+  const std::string cell = trimmed(content);
+  if (column == "type" || column == "f") return text_of(cell.substr(cell.starts_with(':') ? 1 : 0));
+  const bool is_data = column == "value" || column == "key";
+  if (is_data && is_quoted && cell != content && cell.find_first_of("[({") != 0)
+    return text_of(content);
+  const bool keeps_digits = is_data ? appends && column == "value" : !whole_number(cell);
+  return keeps_digits && canonical_number(cell) ? text_of(cell) : value_of_cell(cell);
+}
+
+bool has_append(std::string_view rows, const std::vector<std::string>& columns, char separator) {
+  if (rows.find("append") == rows.npos) return false;
+  const auto f =
+      static_cast<std::size_t>(std::find(columns.begin(), columns.end(), "f") - columns.begin());
+  for (std::size_t at = 0; at < rows.size();) {
+    const std::vector<std::string> cells = read_csv_row(rows, at, separator).cells;
+    if (f < cells.size() && trimmed(cells[f]).ends_with("append")) return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -93,10 +136,11 @@ std::vector<std::string> csv_header(std::string_view line, char& separator) {
 
 Result<std::string> edn_of_csv(std::string_view rows, const std::vector<std::string>& columns,
                                char separator, std::string_view where, std::int64_t line) {
+  const bool appends = has_append(rows, columns, separator);
   std::string edn;
   for (std::size_t at = 0; at < rows.size();) {
     const std::size_t begun = at;
-    auto [cells, has_open_quote] = read_csv_row(rows, at, separator);
+    auto [cells, has_open_quote, quoted] = read_csv_row(rows, at, separator);
     const std::string_view row = rows.substr(begun, at - begun);
     const auto lines = static_cast<std::size_t>(std::count(row.begin(), row.end(), '\n'));
     if (has_open_quote) {
@@ -116,10 +160,9 @@ Result<std::string> edn_of_csv(std::string_view rows, const std::vector<std::str
     if (!empty) {
       edn += "{";
       for (std::size_t i = 0; i < cells.size(); ++i) {
-        std::string cell = trimmed(cells[i]);
-        const bool is_name = columns[i] == "type" || columns[i] == "f";
-        if (is_name && cell.starts_with(':')) cell.erase(0, 1);
-        edn += text_of(columns[i]) + ": " + (is_name ? text_of(cell) : value_of_cell(cell)) + " ";
+        const bool is_quoted = std::binary_search(quoted.begin(), quoted.end(), i);
+        edn += text_of(columns[i]) + ": " + edn_of_cell(columns[i], cells[i], is_quoted, appends) +
+               " ";
       }
       edn += "}";
     }

@@ -14,7 +14,8 @@ namespace netsplit::check {
 
 struct CsvRow {
   std::vector<std::string> cells;
-  bool has_open_quote = false;  // a malformed quote is not closed on its line
+  bool has_open_quote = false;           // a malformed quote is not closed on its line
+  std::vector<std::size_t> quoted = {};  // the indexes of the cells in quotes
 };
 
 // Reads the row that begins at `at`, and moves `at` past it. A quoted cell may contain the

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/utf8.h"
+#include "core/history/number_spelling.h"
 
 namespace netsplit::check {
 namespace {
@@ -17,6 +18,13 @@ constexpr std::string_view ends_of_atoms = " \t\r\n,;{}[]()\"";
 bool is_space(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n' || c == ','; }
 
 char closing(char open) { return open == '{' ? '}' : open == '[' ? ']' : ')'; }
+
+std::optional<std::int64_t> plain_integer(std::string_view text) {
+  std::int64_t number = 0;
+  const char* const end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data(), end, number);
+  return error == std::errc() && stop == end ? std::optional(number) : std::nullopt;
+}
 
 std::string quoted_text(std::string_view text) {
   std::string safe = "\"";
@@ -34,16 +42,8 @@ std::string quoted_text(std::string_view text) {
 }  // namespace
 
 std::optional<std::int64_t> whole_number(std::string_view text) {
-  if (text.size() > 1 && text.front() == '+') text.remove_prefix(1);
-  if (text.size() > 1 && text.back() == 'N') text.remove_suffix(1);
-  std::int64_t number = 0;
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, number);
-  if (text.empty() || error != std::errc()) return std::nullopt;
-  const std::string_view rest(stop, static_cast<std::size_t>(end - stop));
-  const bool whole = rest.empty() || (rest.size() > 1 && rest.front() == '.' &&
-                                      rest.find_first_not_of('0', 1) == std::string_view::npos);
-  return whole ? std::optional(number) : std::nullopt;
+  if (const std::optional<std::int64_t> number = plain_integer(text)) return number;
+  return plain_integer(canonical_number(text).value_or(""));
 }
 
 std::string written(const Datum& datum) {
@@ -260,6 +260,7 @@ Result<Datum> EdnReader::quoted(Datum made) {
   made.kind = Datum::Kind::text;
   take();
   std::uint32_t high = 0;  // the first half of a character of JSON that takes two
+  std::size_t high_end = 0;
   while (!rest_.empty() && rest_.front() != '"') {
     char c = take();
     if (c == '\\' && !rest_.empty()) {
@@ -268,14 +269,13 @@ Result<Datum> EdnReader::quoted(Datum made) {
       if (c == 'u' && rest_.size() >= 4 &&
           std::from_chars(rest_.data(), rest_.data() + 4, code, 16).ptr == rest_.data() + 4) {
         rest_.remove_prefix(4);
-        if (code >= 0xd800 && code < 0xdc00) {
-          high = code;
-          continue;
-        }
-        if (high != 0 && code >= 0xdc00 && code < 0xe000)
+        if (high != 0 && high_end == made.text.size() && code >= 0xdc00 && code < 0xe000) {
+          made.text.resize(high_end - 3);
           code = 0x10000 + ((high - 0xd800) << 10) + (code - 0xdc00);
-        high = 0;
+        }
         append_utf8(made.text, code);
+        high = code >= 0xd800 && code < 0xdc00 ? code : 0;
+        high_end = made.text.size();
         continue;
       }
       constexpr std::string_view letters = "ntrbf";
@@ -310,7 +310,7 @@ Result<Datum> EdnReader::atom(Datum made) {
     made.integer = *number;
   } else {
     made.kind = Datum::Kind::word;
-    made.text = word;
+    made.text = canonical_number(word).value_or(std::string(word));
   }
   return made;
 }

@@ -11,6 +11,7 @@
 #include "core/history/etcd_operations.h"
 #include "core/history/history_format.h"
 #include "core/history/log_line.h"
+#include "core/history/number_spelling.h"
 #include "core/history/pairing.h"
 #include "core/history/time_order.h"
 
@@ -47,6 +48,7 @@ class Recorder {
   Status end(const RecordedLine& event, std::int32_t client);
   Status add_operation(const RecordedLine& event, std::int32_t client, std::int64_t invoked);
   bool is_cut(std::int64_t line) const;
+  bool is_same_key(Span a, Span b) const;
   void warn_skipped(std::int64_t line);
   void warn_cut(std::int64_t line);
   Span span(std::string_view part) const {
@@ -105,6 +107,13 @@ bool Recorder::is_cut(std::int64_t line) const {
   const auto lines =
       std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(end), '\n');
   return line == lines + 1;
+}
+
+bool Recorder::is_same_key(Span a, Span b) const {
+  if (name_in(history_.text_of(a)) == name_in(history_.text_of(b))) return true;
+  const Result<Datum> first = history_.value(a, 0);
+  const Result<Datum> second = history_.value(b, 0);
+  return first && second && written(first.value()) == written(second.value());
 }
 
 std::int32_t Recorder::client_number(std::string_view process) {
@@ -205,8 +214,7 @@ Status Recorder::end(const RecordedLine& event, std::int32_t client) {
   const bool other_function =
       !event.function.empty() && event.function != history_.function_of(operation);
   const Span key = span(event.key);
-  if (other_function || (!key.empty() && name_in(history_.text_of(key)) !=
-                                             name_in(history_.text_of(operation.key)))) {
+  if (other_function || (!key.empty() && !is_same_key(key, operation.key))) {
     history_.warnings.add_damage(
         phrase("The response on line {} differs in function or key from its invocation on line "
                "{}.",
@@ -441,6 +449,7 @@ Result<RecordedHistory> read_recorded(std::string text, std::string where) {
                                          "expected a :value key or a column named value");
   }
   check_pairing(history);
+  warn_of_ambiguous_numbers(history, begins->format == Format::csv);
   const auto unseen = [](const RecordedOperation& one) { return one.begins_unseen; };
   if (std::any_of(history.operations.begin(), history.operations.end(), unseen)) {
     std::stable_sort(history.operations.begin(), history.operations.end(),

@@ -45,17 +45,14 @@ class TransactionReader {
 Result<ValueCode> TransactionReader::value(EdnReader& reader) {
   if (!reader.more()) return broken(reader);
   std::int64_t number = 0;
-  std::string text;
-  if (reader.take_number(number)) {
-    if (number >= first_number) return number;
-    text = std::to_string(number);
-  } else {
+  if (!reader.take_number(number)) {
     const Result<Datum> datum = reader.datum();
     if (!datum) return datum.failure();
     if (datum.value().kind == Datum::Kind::nil) return nothing;
-    text = written(datum.value());
+    if (datum.value().kind != Datum::Kind::integer) return text_code(written(datum.value()));
+    number = datum.value().integer;
   }
-  return text_code(std::move(text));
+  return number >= first_number ? number : text_code(std::to_string(number));
 }
 
 ValueCode TransactionReader::text_code(std::string text) {
@@ -69,15 +66,18 @@ Result<std::int32_t> TransactionReader::key(EdnReader& reader) {
   if (!reader.more()) return broken(reader);
   const auto next = static_cast<std::int32_t>(history_.keys.size());
   std::int64_t number = 0;
-  if (reader.take_number(number)) {
-    const auto [at, fresh] = numbered_keys_.try_emplace(number, next);
-    if (fresh) history_.keys.push_back(std::to_string(number));
-    return at->second;
+  if (!reader.take_number(number)) {
+    const Result<Datum> datum = reader.datum();
+    if (!datum) return datum.failure();
+    if (datum.value().kind != Datum::Kind::integer) {
+      const auto [at, fresh] = named_keys_.try_emplace(written(datum.value()), next);
+      if (fresh) history_.keys.push_back(at->first);
+      return at->second;
+    }
+    number = datum.value().integer;
   }
-  const Result<Datum> datum = reader.datum();
-  if (!datum) return datum.failure();
-  const auto [at, fresh] = named_keys_.try_emplace(written(datum.value()), next);
-  if (fresh) history_.keys.push_back(at->first);
+  const auto [at, fresh] = numbered_keys_.try_emplace(number, next);
+  if (fresh) history_.keys.push_back(std::to_string(number));
   return at->second;
 }
 

@@ -43,7 +43,9 @@ Result<KeyedValue> keyed_value(const RecordedHistory& history, const RecordedOpe
                                Span span, std::int64_t line, bool keyed) {
   Result<Datum> read = history.value(span, line);
   if (!read) return read.failure();
-  KeyedValue made{std::string(history.text_of(operation.key)), std::move(read).value()};
+  const Result<Datum> key = history.value(operation.key, operation.line);
+  if (!key) return key.failure();
+  KeyedValue made{operation.key.empty() ? "" : written(key.value()), std::move(read).value()};
   if (!keyed || !made.value.is_list_of(2)) return made;
   made.key = written(made.value.items[0]);
   Datum inner = std::move(made.value.items[1]);

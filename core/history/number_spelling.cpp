@@ -1,0 +1,167 @@
+#include "core/history/number_spelling.h"
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+#include <cstdint>
+#include <cstdlib>
+#include <map>
+#include <utility>
+
+#include "core/history/history_reader.h"
+
+namespace netsplit::check {
+namespace {
+
+constexpr std::int64_t padding_max = 30;  // a number that needs more zeros keeps an exponent
+
+bool is_digit(char c) { return c >= '0' && c <= '9'; }
+
+bool take_prefix(std::string_view& text, char c) {
+  if (!text.starts_with(c)) return false;
+  text.remove_prefix(1);
+  return true;
+}
+
+std::string_view take_digits(std::string_view& text) {
+  std::size_t size = 0;
+  while (size < text.size() && is_digit(text[size])) ++size;
+  const std::string_view digits = text.substr(0, size);
+  text.remove_prefix(size);
+  return digits;
+}
+
+// Returns whether the sign is a minus.
+bool take_sign(std::string_view& text) { return !take_prefix(text, '+') && take_prefix(text, '-'); }
+
+// Writes digits × 10^exponent. Requires: `digits` neither starts nor ends with a zero.
+std::string decimal_text(std::string digits, std::int64_t exponent) {
+  const std::int64_t point = std::ssize(digits) + exponent;
+  if (exponent > padding_max || point < -padding_max)
+    return digits + "e" + std::to_string(exponent);
+  if (exponent >= 0) return digits.append(static_cast<std::size_t>(exponent), '0');
+  if (point > 0) return digits.insert(static_cast<std::size_t>(point), ".");
+  return "0." + std::string(static_cast<std::size_t>(-point), '0') + digits;
+}
+
+// Neither EDN nor JSON allows leading zeros.
+bool is_zero_padded(std::string_view number) {
+  take_sign(number);
+  return number.size() > 1 && number[0] == '0' && is_digit(number[1]);
+}
+
+bool is_floating_point(std::string_view number) {
+  return number.find_first_of(".eE") != number.npos;
+}
+
+bool is_plain_integer(std::string_view atom) {
+  if (is_zero_padded(atom) || atom == "-0") return false;
+  take_prefix(atom, '-');
+  return !take_digits(atom).empty() && atom.empty();
+}
+
+struct SpelledNumber {
+  std::string_view spelling;
+  std::string canonical;
+  std::int64_t line = 0;
+};
+
+// Whether a number is in a key, and the nearest double. Only numbers in one group can be confused.
+using NumberGroup = std::pair<bool, double>;
+
+void for_each_number(const RecordedHistory& history, bool skips_plain_integers,
+                     const std::function<void(NumberGroup, const SpelledNumber&)>& visit) {
+  bool is_key = false;
+  std::int64_t line = 0;
+  const std::function<void(std::string_view)> visit_atom = [&](std::string_view atom) {
+    if (skips_plain_integers && is_plain_integer(atom)) return;
+    std::optional<std::string> canonical = canonical_number(atom);
+    if (!canonical) return;
+    const double nearest = std::strtod(canonical->c_str(), nullptr);
+    visit({is_key, nearest}, {atom, std::move(*canonical), line});
+  };
+  for (const RecordedOperation& operation : history.operations) {
+    line = operation.line;
+    is_key = true;
+    for_each_atom(history.text_of(operation.key), visit_atom);
+    is_key = false;
+    for_each_atom(history.text_of(operation.asked), visit_atom);
+    line = operation.answer_line;
+    for_each_atom(history.text_of(operation.answered), visit_atom);
+  }
+}
+
+}  // namespace
+
+std::optional<std::string> canonical_number(std::string_view text) {
+  if (text.ends_with('N') || text.ends_with('M')) text.remove_suffix(1);
+  const bool is_negative = take_sign(text);
+  const std::string_view whole = take_digits(text);
+  const std::string_view fraction = take_prefix(text, '.') ? take_digits(text) : "";
+  if (whole.empty() && fraction.empty()) return std::nullopt;
+  std::int64_t exponent = 0;
+  if (take_prefix(text, 'e') || take_prefix(text, 'E')) {
+    const bool is_small = take_sign(text);
+    const std::string_view power = take_digits(text);
+    std::int32_t size = 0;
+    if (std::from_chars(power.data(), power.data() + power.size(), size).ec != std::errc())
+      return std::nullopt;
+    exponent = is_small ? -size : size;
+  }
+  if (!text.empty()) return std::nullopt;
+  std::string digits = std::string(whole).append(fraction);
+  digits.erase(0, digits.find_first_not_of('0'));
+  if (digits.empty()) return "0";
+  exponent -= std::ssize(fraction);
+  for (; digits.back() == '0'; ++exponent) digits.pop_back();
+  return (is_negative ? "-" : "") + decimal_text(std::move(digits), exponent);
+}
+
+void for_each_atom(std::string_view value, const std::function<void(std::string_view)>& visit) {
+  const auto ends_atom = [](char c) {
+    return !is_digit(c) && std::string_view(" \t\r\n,;{}[]()\"").find(c) != std::string_view::npos;
+  };
+  for (std::size_t at = 0; at < value.size(); ++at) {
+    if (value[at] == '"') {
+      for (++at; at < value.size() && value[at] != '"'; ++at) at += value[at] == '\\' ? 1 : 0;
+      if (at + 1 < value.size() && value[at + 1] == ':') ++at;  // after a key in JSON
+    } else if (value[at] == ';') {
+      at = std::min(value.find('\n', at), value.size());
+    } else if (!ends_atom(value[at])) {
+      const std::size_t begin = at;
+      if (value[at] == '\\') ++at;  // a character, such as \"
+      while (at + 1 < value.size() && !ends_atom(value[at + 1])) ++at;
+      visit(value.substr(begin, at + 1 - begin));
+    }
+  }
+}
+
+void warn_of_ambiguous_numbers(RecordedHistory& history, bool is_untyped) {
+  // Most histories have only plain integers, which cannot be confused with each other.
+  std::map<NumberGroup, SpelledNumber> unusual;
+  for_each_number(history, true, [&](NumberGroup group, const SpelledNumber& number) {
+    unusual.try_emplace(group, number);
+  });
+  if (unusual.empty()) return;
+  for_each_number(history, false, [&](NumberGroup group, const SpelledNumber& number) {
+    const auto found = unusual.find(group);
+    if (found == unusual.end() || found->second.spelling == number.spelling) return;
+    const SpelledNumber& other = found->second;
+    const bool is_same = other.canonical == number.canonical;
+    const auto either = [&](auto is) { return is(other.spelling) || is(number.spelling); };
+    const bool is_ambiguous = is_same ? is_untyped || either(is_zero_padded)
+                                      : either(is_floating_point) && std::isnormal(group.second);
+    if (!is_ambiguous) return;
+    const std::vector<Phrase> words{other.spelling, other.line, number.spelling, number.line};
+    history.warnings.add(
+        is_same ? phrase("{} on line {} and {} on line {} were read as the same number. If they "
+                         "are different values, write them as JSON strings.",
+                         words)
+                : phrase("{} on line {} and {} on line {} were read as different numbers, although "
+                         "they are equal in floating point.",
+                         words));
+    unusual.erase(found);
+  });
+}
+
+}  // namespace netsplit::check
