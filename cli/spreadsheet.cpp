@@ -61,7 +61,6 @@ bool is_altered_as_number(const std::string& cell) {
 
 std::vector<SpreadsheetRow> read_spreadsheet(std::string_view bytes, std::string_view sample) {
   std::string text = as_utf8(plain_text(bytes));
-  std::replace(text.begin(), text.end(), '\r', '\n');
   const char separator = separator_of(text, sample);
   if (text.starts_with("sep=")) text.erase(0, text.find('\n'));
   std::vector<SpreadsheetRow> rows;

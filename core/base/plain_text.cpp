@@ -45,9 +45,10 @@ std::string plain_text(std::string_view bytes) {
   if (rest.starts_with("\xef\xbb\xbf")) rest.remove_prefix(3);
   std::string text;
   text.reserve(rest.size());
-  for (std::size_t end = rest.find("\r\n"); end != rest.npos; end = rest.find("\r\n")) {
+  for (std::size_t end = rest.find('\r'); end != rest.npos; end = rest.find('\r')) {
     text += rest.substr(0, end);
     rest.remove_prefix(end + 1);
+    if (!rest.starts_with('\n')) text += '\n';
   }
   return text += rest;
 }

@@ -9,7 +9,8 @@ namespace netsplit {
 // By its byte order mark, or by a zero byte in each of its first two ASCII characters.
 bool is_utf16(std::string_view bytes);
 
-// UTF-8 without a byte order mark, with "\n" in place of "\r\n". The input is UTF-8 or UTF-16.
+// UTF-8 without a byte order mark, with "\n" in place of "\r\n" and of a lone "\r". The input is
+// UTF-8 or UTF-16.
 std::string plain_text(std::string_view bytes);
 
 }  // namespace netsplit

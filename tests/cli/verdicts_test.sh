@@ -101,6 +101,11 @@ prints "seed 3"
 # A script saved on Windows, and indented with tabs, runs.
 sed 's/$/\r/' "$scripts/call.js" >"$work/crlf.js"
 expect 0 run "$work/crlf.js"
+# So does a script whose lines end in a carriage return alone, and a file that it imports.
+printf '%s\r' '// A service.' 'import { Part } from "netsplit/parts";' 'export class Shop {}' >"$work/shop.js"
+printf '%s\r' '// A design.' 'import { design } from "netsplit/parts";' 'import { Shop } from "./shop.js";' \
+  'export const scenario = design({ shop: Shop });' >"$work/cr.js"
+expect 0 run "$work/cr.js"
 
 # A list option leaves the scenario alone.
 echo '[]' >"$work/empty.json"
