@@ -108,6 +108,8 @@ declare function noteSelector(name: string, hasData?: boolean): void;
 declare function noteMistake(text: string, word?: string): void;
 /** Tells `verify` that this run depends on a simplification of a built-in part, which `verify` then lists under "Not tried". */
 declare function noteSimplification(name: string): void;
+/** Whether a timer has resumed this handler. A part uses it to tell the timeout of its own call from a timeout that the callee has passed on. */
+declare function resumedByTimer(): boolean;
 /** Records that the design reads a table or column, or that it exists. A name that is read, and exists in no run, gets a warning. */
 declare function noteSchema(kind: "table" | "column", name: string, exists?: boolean): void;
 /** Returns a copy of a row. Reading a column that the copy lacks calls `noteSchema`, or throws if the table's columns are declared. */
@@ -432,7 +434,7 @@ interface QueueHandle {
   /** Delivers { body, receipt } to a service's handler named `message`, until the message is deleted. */
   send(message: string, body: unknown, options?: Timeout & {
     /** Delays the delivery. A FIFO queue takes no delay. */ delay?: Duration;
-    /** A FIFO queue delivers the messages of a group in order. */ group?: Key;
+    /** A FIFO queue delivers the messages of a group in order. A standard queue accepts a group, but does not order it. */ group?: Key;
     /** A FIFO queue discards a message whose id it has seen in the last five minutes. */ deduplicationId?: Key;
   }): Promise<void>;
   /** Deletes the message. An old receipt may not delete it. */
@@ -635,6 +637,7 @@ declare module "netsplit/parts" {
     /** Whether a batch may be committed "after" or "before" its handler runs, or only by `commit`. */ autoCommit?: "after" | "before" | "off";
     /** The time after which a silent consumer is expelled. The default is "45s". */ session?: Duration;
     /** A batch may hold only the first few of the available records. */ splits?: boolean;
+    /** The automatic commit may also cover a batch whose handler has failed, as close() does in Kafka's clients. */ commitsFailed?: boolean;
   }>;
   /** Leases with fencing tokens, after etcd. */
   export const Locks: Configurable<{ /** The length of a lease. The default is "10s". */ ttl?: Duration }>;

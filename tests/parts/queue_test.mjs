@@ -101,6 +101,23 @@ test('a FIFO queue refuses an old receipt', () => {
   assert.deepEqual([result.log, result.state], [['a', 'a', 'failed: expired receipt'], [1, 0]]);
 });
 
+test('a FIFO queue refuses an expired receipt after the message is gone, but not a repeated deletion', () => {
+  const send = ({ queue }) => queue.send('Job', 'a', { group: 1, deduplicationId: 1 });
+  const delete_twice = async (queue, receipt, body, ctx) => {
+    if (receipt === '1.1') await ctx.sleep('3s');
+    log([await outcome(queue.delete(receipt)), await outcome(queue.delete(receipt))]);
+  };
+  const expired = ['failed: expired receipt', 'failed: expired receipt'];
+  assert.deepEqual(run({ fifo: true, visibility: '2s' }, send, delete_twice).log, ['a', 'a', [null, null], expired]);
+  assert.deepEqual(run({ fifo: true, visibility: '2s', maxReceives: 1 }, send, delete_twice).log, ['a', expired]);
+});
+
+test('a standard queue accepts a group, and delivers its messages concurrently', () => {
+  assert.deepEqual(timeline(run({}, async ({ queue }) => {
+    for (const body of 'ab') await queue.send('Job', body, { group: 'tenant' });
+  }, () => {}, { until: '1s' })), ['0s a', '0s b']);
+});
+
 test('a delivery to a crashed worker counts as a receive', () => {
   const result = run({ maxReceives: 1 }, send_one, remove,
     { script: [{ at: '10ms', crash: 'worker' }, { at: '1s', restart: 'worker' }] });
@@ -109,7 +126,7 @@ test('a delivery to a crashed worker counts as a receive', () => {
 
 test('mistakes are explained', () => {
   assert_mistake(queue_design({}, ({ queue }) => queue.send('Jop', 1), remove), /no service in the scenario has a handler named Jop/);
-  assert_mistake(queue_design({}, ({ queue }) => queue.send('Job', 1, { group: 1 }), remove), /queue.send .*group/);
+  assert_mistake(queue_design({}, ({ queue }) => queue.send('Job', 1, { deduplicationId: 1 }), remove), /queue.send .*deduplicationId/);
   assert_mistake(queue_design({ fifo: true }, ({ queue }) => queue.send('Job', 1, { delay: 1 }), remove), /queue.send .*delay/);
 });
 

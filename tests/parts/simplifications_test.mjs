@@ -52,6 +52,26 @@ test('a batch that Kafka may split', () => {
   assert.equal(design({}, [1]).named, '');
 });
 
+test('a failed batch that a Kafka consumer commits when it closes', () => {
+  const design = (options, failures) => verify({
+    given: { options, failures },
+    nodes: () => ({
+      topic: Topic.with(given.options),
+      reader: class Reader {
+        attempts = 0;
+        Event() { if (++this.attempts <= given.failures) throw new Failure('busy'); }
+      },
+    }),
+    drive: ({ topic }) => topic.append('Event', 1),
+    eventually: () => ({ done: ({ parts }) => parts.reader.attempts > given.failures ? undefined : 'It was skipped.' }),
+    until: '1min', ...no_faults,
+  });
+  assert.match(design({}, 1).named, /^a failed batch of topic .*: failed/);
+  assert.equal(design({ commitsFailed: true }, 1).status, 1);
+  assert.equal(design({ autoCommit: 'off' }, 1).named, '');
+  assert.equal(design({}, 0).named, '');
+});
+
 test('a webhook that Stripe gives up, which only a liveness property can notice', () => {
   const design = (options, eventually) => verify({
     given: options,

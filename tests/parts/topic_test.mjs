@@ -62,6 +62,14 @@ test('a failed batch is repeated on the next reader, unless it was committed bef
   assert.deepEqual(repeated({ autoCommit: 'before' }, fail).slice(0, 2), ['', 'abc']);
 });
 
+test('with commitsFailed, the automatic commit may skip a batch whose handler has failed', () => {
+  const timed_out = ([{ value }], first) => { if (first && value === 'c') throw new Failure('timeout', { unknown: true }); };
+  const hangs = ([{ value }], first, ctx) => first && value === 'c' && ctx.sleep('1h');
+  assert.ok(repeated({ commitsFailed: true }, timed_out).includes(''));
+  assert.deepEqual(repeated({ commitsFailed: true, autoCommit: 'off' }, timed_out), ['abc']);
+  assert.deepEqual(repeated({ commitsFailed: true, session: '5s' }, hangs), ['abc', 'bc', 'c']);
+});
+
 test('the automatic commit is periodic, so a crash repeats any number of recent batches', () => {
   assert.deepEqual(repeated({}, undefined, { script: reboot('reader1', 3000) }), ['', 'abc', 'bc', 'c']);
   assert.deepEqual(repeated({}, undefined, { script: reboot('reader1', 8000) }), ['']);

@@ -95,6 +95,7 @@
     noteSelector: { value: note_selector },
     noteMistake: { value: note_mistake },
     noteSimplification: { value: native.simplification },
+    resumedByTimer: { value: () => native.frame().content?.["_#wait"] === ending.timer },
     noteSchema: { value: prelude.note_schema },
     watchedRow: { value: prelude.watched_row },
     withoutUndefined: { value: without_undefined },

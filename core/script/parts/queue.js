@@ -43,7 +43,7 @@ export class Queue extends Part {
   static connect(link) {
     const request = requester(link);
     const { fifo } = this.options;
-    const known = fifo ? ["group", "deduplicationId"] : ["delay"];
+    const known = fifo ? ["group", "deduplicationId"] : ["delay", "group"];
     /** @type {(method: string, receipt: string) => string} */
     const checked_receipt = (method, receipt) =>
       sqs.that(`the receipt in ${link.name}.${method}`, receipt,
@@ -57,10 +57,11 @@ export class Queue extends Part {
         sqs.that(`the body in ${method}`, body, body !== "", "at least one character");
         if (given.delay !== undefined)
           sqs.duration(`the delay in ${method}`, given.delay, { max: delay_max });
-        for (const name of fifo ? known : []) {
+        for (const name of fifo ? known : ["group"]) {
           const what = `the ${name} in ${method}`;
           const id = given[name] ?? null;
-          sqs.that(what, given[name], id !== null, "a value, because the queue is a FIFO queue");
+          sqs.that(what, given[name], id !== null || !fifo,
+            "a value, because the queue is a FIFO queue");
           sqs.that(what, id, id === null || id_pattern.test(String(checked.key(what, id))),
             "1 to 128 ASCII characters, without spaces");
         }
@@ -77,8 +78,15 @@ export class Queue extends Part {
     };
   }
 
-  /** @type {{ items: Item[], dead: Item[], _sent: number, _recent: Set<string> }} */
-  disk = { items: [], dead: [], _sent: 0, _recent: new Set() };
+  /**
+   * `_expired` has the last delivery of each FIFO message whose visibility timeout has expired.
+   * @type {{ items: Item[], dead: Item[], _sent: number, _recent: Set<string>,
+   *   _expired?: Map<number, number> }}
+   */
+  disk = {
+    items: [], dead: [], _sent: 0, _recent: new Set(),
+    ...this.options.fifo && { _expired: new Map() },
+  };
 
   get messages() { return this.disk.items.map((item) => item.body); }
   get dead() { return this.disk.dead.map((item) => item.body); }
@@ -107,8 +115,9 @@ export class Queue extends Part {
 
   /** @type {OnMessage} */
   Delete(ctx, from, { receipt }) {
-    const { item, is_current } = this.find(receipt);
-    if (this.options.fifo && item && !is_current) throw new Failure("expired receipt");
+    const { item, is_current, has_expired } = this.find(receipt);
+    if (this.options.fifo && (item ? !is_current : has_expired))
+      throw new Failure("expired receipt");
     if (!item || (!is_current && ctx.chance("50%"))) return;
     ctx.cancel("visibility", { id: item.id });
     this.disk.items.splice(this.disk.items.indexOf(item), 1);
@@ -134,6 +143,7 @@ export class Queue extends Part {
     const { items, dead } = this.disk;
     const index = items.findIndex((item) => item.id === id);
     items[index]._hidden = false;
+    if (this.options.fifo) this.disk._expired?.set(id, items[index].receives);
     if (items[index].receives >= this.options.maxReceives) dead.push(...items.splice(index, 1));
     else if (items[index].receives > 0) noteSimplification("queue retention");
     this.deliver(ctx);
@@ -159,7 +169,8 @@ export class Queue extends Part {
   find(receipt) {
     const [id, delivery] = String(receipt).split(".").map(Number);
     const item = this.disk.items.find((one) => one.id === id);
-    return { item, is_current: item?.receives === delivery };
+    const has_expired = this.options.fifo && delivery <= (this.disk._expired?.get(id) ?? 0);
+    return { item, is_current: item?.receives === delivery, has_expired };
   }
 
   /** @type {(ctx: Context, item: Item, duration: Duration) => void} */

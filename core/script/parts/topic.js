@@ -14,12 +14,15 @@ import { Part, checked, requester } from "netsplit/parts";
 
 const rebalance_time = "3s";
 const poll_interval = "5s";  // as auto.commit.interval.ms
+const refusals = ["rebalanced", "restarted"];  // the consumer no longer owns the partition
 const kafka = checked.warnOnly("Kafka would reject this");
 
 export class Topic extends Part {
   static shape = "storage";
   static reductions = { assignsInstances: true };
-  static options = { partitions: 1, autoCommit: "after", session: "45s", splits: false };
+  static options = {
+    partitions: 1, autoCommit: "after", session: "45s", splits: false, commitsFailed: false,
+  };
   static choices = { autoCommit: ["after", "before", "off"] };
   static timeouts = ["session"];
   static timers = { session: {} };
@@ -150,7 +153,10 @@ export class Topic extends Part {
     try {
       await ctx.call(members[(partition + generation) % members.length], message,
         { records, _continues }, { timeout: session });
-    } catch {
+    } catch (error) {
+      const { code } = /** @type {Failure} */ (error);
+      const has_handler_failed = !is_heartbeat && !resumedByTimer() && !refusals.includes(code);
+      if (has_handler_failed && cursor.generation === generation) this.close(ctx, cursor);
       return this.rebalance(ctx, cursor);
     }
     cursor._joined = true;
@@ -158,6 +164,16 @@ export class Topic extends Part {
     if (commits) cursor.committed = cursor._position;
     this.watch(ctx, cursor);
     this.deliver(ctx, cursor);
+  }
+
+  // The automatic commit covers all that poll() has returned, whether it was processed or not. It
+  // takes place in close() or in the next poll(), unless the exception ends the process first.
+  /** @type {(ctx: Context, cursor: Cursor) => void} */
+  close(ctx, cursor) {
+    const { autoCommit, commitsFailed } = this.options;
+    if (autoCommit === "off" || cursor.committed === cursor._position) return;
+    if (commitsFailed && ctx.chance("50%")) cursor.committed = cursor._position;
+    else if (!commitsFailed && autoCommit === "after") noteSimplification("failed batch");
   }
 
   // A crash of the owner matters only while records are uncommitted, so heartbeats stop otherwise.
