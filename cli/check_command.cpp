@@ -10,10 +10,12 @@
 #include "cli/interrupt.h"
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
+#include "cli/printed_command.h"
 #include "cli/regression_file.h"
 #include "cli/script_warnings.h"
 #include "cli/search_limits.h"
 #include "cli/status_line.h"
+#include "core/base/printable_text.h"
 #include "core/library/share_link_check.h"
 #include "core/report/check_text.h"
 #include "core/report/run_report.h"
@@ -80,8 +82,9 @@ class ProgressLine {
   void found(const check::CheckedProperty& property) {
     if (!line_.is_enabled() || property.standing != PropertyStatus::violated) return;
     clear();
-    std::fprintf(stderr, "Found: %s violated. %s\n", property.name.c_str(),
-                 property.witness.why.c_str());
+    const std::string line =
+        "Found: " + property.name + " violated. " + property.witness.why.c_str();
+    std::fputs((printable_text(line) + "\n").c_str(), stderr);
   }
   void clear() { line_.clear(); }
 
@@ -176,8 +179,8 @@ int check_command(const CheckArguments& arguments) {
     }
     if (!arguments.out.empty()) {
       print(shown == nullptr ? "File   not written: no counterexample was found\n"
-                             : "File   " + arguments.out + " (replay it with \"netsplit run " +
-                                   arguments.out + "\")\n");
+                             : "File   " + arguments.out + "\nReplay " +
+                                   command_on_file("run", arguments.out) + "\n");
     }
   }
   // What was found is told first: it took as long as what could not be kept.

@@ -12,6 +12,7 @@
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/base/printable_text.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
 #include "core/platform/files.h"
@@ -29,27 +30,6 @@ namespace {
 
 int print_fault = 0;  // the first, as errno says it
 
-std::string printable(std::string_view text, bool coloured) {
-  std::string out;
-  out.reserve(text.size());
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text.substr(i, 2) == "\r\n") continue;  // a line end, as in CSV
-    const char c = text[i];
-    const auto byte = static_cast<unsigned char>(c);
-    const bool is_high = byte >= 0x80 && byte < 0xA0 && out.ends_with('\xC2');  // U+0080 to U+009F
-    const bool is_meant = c == '\n' || c == '\t' || (coloured && c == '\033');
-    if (!is_high && byte != 0x7F && (byte >= 0x20 || is_meant)) {
-      out += c;
-      continue;
-    }
-    if (is_high) out.pop_back();
-    char spelled[8];
-    std::snprintf(spelled, sizeof spelled, "\\u%04x", byte);
-    out += spelled;
-  }
-  return out;
-}
-
 bool looks_like_link(std::string_view text) {
   const std::size_t fragment = text.rfind('#');
   if (fragment != std::string_view::npos)
@@ -62,7 +42,7 @@ bool looks_like_link(std::string_view text) {
 }  // namespace
 
 void note(std::string_view sentence) {
-  std::fputs(("netsplit: " + printable(sentence, false) + "\n").c_str(), stderr);
+  std::fputs(("netsplit: " + printable_text(sentence) + "\n").c_str(), stderr);
 }
 
 int refuse(std::string_view sentence) {
@@ -174,7 +154,8 @@ bool wants_colour() {
 }
 
 void print(std::string_view raw, bool coloured) {
-  const std::string text = printable(raw, coloured);
+  std::string text = printable_text(raw, coloured);
+  std::erase(text, '\r');  // from the line ends of CSV
   const bool good =
       std::fwrite(text.data(), 1, text.size(), stdout) == text.size() && std::fflush(stdout) == 0;
   if (!good && print_fault == 0) print_fault = errno;

@@ -70,8 +70,7 @@ Status take_number(const char* option, const std::string& text, std::uint64_t lo
 // Standard output is a terminal and the reader has not asked for plain text (no-color.org).
 bool wants_colour();
 
-// Writes to standard output. Here and in a note, control characters but line ends and tabs are
-// spelled as JSON does; what is `coloured` keeps its escapes.
+// Writes to standard output. Here and in a note, the text passes through printable_text.
 void print(std::string_view text, bool coloured = false);
 // The status a command ends with: `status`, or bad_input when what it printed did not all arrive,
 // which is told then.

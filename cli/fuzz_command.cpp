@@ -7,11 +7,11 @@
 #include "cli/interrupt.h"
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
+#include "cli/printed_command.h"
 #include "cli/regression_file.h"
 #include "cli/script_warnings.h"
 #include "cli/search_limits.h"
 #include "cli/status_line.h"
-#include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/report/fuzz_report.h"
 #include "core/report/run_report.h"
@@ -33,7 +33,7 @@ struct FuzzOptions {
 std::string command_to_repeat(const FuzzOptions& options, const FuzzOutcome& outcome) {
   FuzzRequest request = options.request;
   request.runs_max = outcome.report.runs;
-  return "netsplit fuzz " + shell_quoted(options.what) + repeated_option("--set", options.set) +
+  return printed_command("fuzz", options.what) + repeated_option("--set", options.set) +
          command_arguments(search_options(request));
 }
 
@@ -61,9 +61,9 @@ std::string fuzz_text(const FuzzOptions& options, const Scenario& scenario,
     text += row("Link", found.link.empty() ? "none: " + found.no_link : found.link);
   }
   if (options.out.empty()) return text;
-  return text + row("File", outcome.counterexample
-                                ? options.out + " (replay it with \"netsplit run\")"
-                                : "not written, because no violation was found");
+  if (!outcome.counterexample)
+    return text + row("File", "not written, because no violation was found");
+  return text + row("File", options.out) + row("Replay", command_on_file("run", options.out));
 }
 
 int fuzz_command(const FuzzOptions& options) {

@@ -4,8 +4,8 @@
 #include "cli/commands.h"
 #include "cli/common.h"
 #include "cli/output_file.h"
+#include "cli/printed_command.h"
 #include "core/base/error_text.h"
-#include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/platform/files.h"
 #include "core/script/embedded_texts.h"
@@ -46,7 +46,7 @@ int new_command(const NewOptions& options) {
   print(
       "Created " + path +
       (from.empty() ? ", a small protocol with a bug to find" : " from the " + from + " template") +
-      ". Verify it with: netsplit verify " + shell_quoted(path) + "\n");
+      ". Verify it with: " + command_on_file("verify", path) + "\n");
   return as_expected;
 }
 

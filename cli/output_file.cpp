@@ -4,6 +4,7 @@
 
 #include "cli/common.h"
 #include "cli/interrupt.h"
+#include "core/base/printable_text.h"
 
 namespace netsplit::cli {
 
@@ -40,7 +41,7 @@ Status OutputFile::save(std::string_view bytes) {
 }
 
 Status OutputFile::save_or_print(std::string_view text) {
-  Status saved = save(text);
+  Status saved = save(printable_text(text));
   if (saved) return saved;
   print(text);
   return Error{saved.error() + "; printing to standard output instead"};

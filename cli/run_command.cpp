@@ -16,6 +16,7 @@
 #include "cli/story.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/base/printable_text.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
 #include "core/platform/files.h"
@@ -43,7 +44,7 @@ class TraceFile {
 
  private:
   void pass_on() {
-    if (status_) status_ = file_.write(lines_);
+    if (status_) status_ = file_.write(printable_text(lines_));
     lines_.clear();
   }
 

@@ -9,6 +9,7 @@
 #include "cli/common.h"
 #include "cli/junit.h"
 #include "cli/output_file.h"
+#include "cli/printed_command.h"
 #include "cli/regression_file.h"
 #include "cli/run_setup.h"
 #include "cli/scenario_folder.h"
@@ -112,7 +113,7 @@ void explain(const Scenario& scenario, const HeadlessRun& run, const std::string
 
 // The command that repeats this one run.
 std::string replay_command(const Case& one, const RunOptions& options) {
-  std::string text = "netsplit run " + shell_quoted(one.what);
+  std::string text = printed_command("run", one.what);
   const auto add = [&](const char* option, const std::string& value) {
     if (!value.empty()) text += std::string(" ") + option + " " + shell_quoted(value);
   };

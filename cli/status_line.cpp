@@ -5,6 +5,7 @@
 #include <ctime>
 
 #include "cli/common.h"
+#include "core/base/printable_text.h"
 #include "core/platform/platform.h"
 
 namespace netsplit::cli {
@@ -25,7 +26,7 @@ bool StatusLine::is_due() const {
 
 void StatusLine::show(const std::string& text) {
   shown_ = std::chrono::steady_clock::now();
-  std::fputs(("\r" + pad_right(text, columns_)).c_str(), stderr);
+  std::fputs(("\r" + pad_right(printable_text(text), columns_)).c_str(), stderr);
   std::fflush(stderr);
   columns_ = std::max(columns_, columns_of(text));
 }

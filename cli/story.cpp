@@ -5,6 +5,7 @@
 
 #include "cli/common.h"
 #include "core/base/names.h"
+#include "core/base/printable_text.h"
 #include "core/report/disk_fault_caveat.h"
 #include "core/run/faulty_property.h"
 #include "core/run/property_text.h"
@@ -29,7 +30,7 @@ std::string ink(const StoryStyle& style, Ink how, const std::string& text) {
                      : how == Ink::good ? "32"
                      : how == Ink::bad  ? "1;31"
                                         : "33";
-  return "\033[" + std::string(code) + "m" + text + "\033[0m";
+  return own_escape + ("[" + std::string(code)) + "m" + text + own_escape + "[0m";
 }
 
 // Seconds with three decimals, so that the points stand under each other.

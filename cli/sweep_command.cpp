@@ -10,12 +10,12 @@
 #include "cli/interrupt.h"
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
+#include "cli/printed_command.h"
 #include "cli/script_warnings.h"
 #include "cli/search_limits.h"
 #include "cli/shard.h"
 #include "cli/status_line.h"
 #include "cli/sweep_output.h"
-#include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
 #include "core/report/sweep_file.h"
@@ -81,7 +81,7 @@ class ProgressBar {
 // The command that runs this one seed again.
 std::string command_of(const SweepOptions& options, SweepRequest request, std::uint64_t seed) {
   request.seeds = {seed, seed};
-  return "netsplit sweep " + shell_quoted(options.what) + repeated_option("--set", options.set) +
+  return printed_command("sweep", options.what) + repeated_option("--set", options.set) +
          command_arguments(search_options(request));
 }
 

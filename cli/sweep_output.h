@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/common.h"
+#include "core/base/printable_text.h"
 #include "core/platform/files.h"
 #include "core/platform/platform.h"
 #include "core/report/sweep_file.h"
@@ -24,7 +25,8 @@ class SweepOutput {
   // all its properties the sweep goes on by those that it had, in `header` and `sweep` too.
   Status open(const std::string& path, bool resumes, SweepHeader& header, check::Sweep& sweep,
               std::vector<check::SweptBlock>& done);
-  Status write(const std::string& text) {
+  Status write(std::string_view lines) {
+    const std::string text = printable_text(lines);
     if (path_ == "-") print(text);
     if (lock_ == nullptr) return Done{};
     const bool good = std::fwrite(text.data(), 1, text.size(), lock_.get()) == text.size() &&

@@ -6,11 +6,13 @@
 #include <utility>
 
 #include "cli/line_wrap.h"
+#include "cli/printed_command.h"
 #include "cli/regression_file.h"
 #include "cli/script_warnings.h"
 #include "cli/search_limits.h"
 #include "cli/status_line.h"
 #include "core/base/names.h"
+#include "core/base/printable_text.h"
 #include "core/library/page_address.h"
 #include "core/platform/files.h"
 #include "core/platform/platform.h"
@@ -92,7 +94,8 @@ void print_short_link(const std::string& link) {
   if (link.starts_with('#') || !wants_colour()) {
     print(length);
   } else {
-    print("\033]8;;" + link + "\033\\" + length + "\033]8;;\033\\", true);
+    const std::string escape(1, own_escape);
+    print(escape + "]8;;" + link + escape + "\\" + length + escape + "]8;;" + escape + "\\", true);
   }
   print("; --link prints it, and --open shows the finding\n");
 }
@@ -185,10 +188,11 @@ void print_verification(const VerifyOptions& options, const Verification& done,
     lines.insert(lines.begin() + relied, {{}, "--assumptions shows how"});
   text += coverage_text(lines, label_columns);
   if (!out.empty()) {
-    text += pad_right("File", label_columns) +
-            (done.first_finding(options) != nullptr
-                 ? out + " (replay it with \"netsplit run " + out + "\")\n"
-                 : "not written, because no violation was found\n");
+    text +=
+        pad_right("File", label_columns) +
+        (done.first_finding(options) != nullptr
+             ? out + "\n" + pad_right("Replay", label_columns) + command_on_file("run", out) + "\n"
+             : "not written, because no violation was found\n");
   }
   if (options.link || !platform::is_terminal(stdout)) return print_report(text);
   print_with_short_links(text, report);

@@ -7,6 +7,7 @@
 
 #include "cli/draw_command.h"
 #include "cli/maelstrom/plots.h"
+#include "core/base/printable_text.h"
 #include "core/maelstrom/recording_file.h"
 
 namespace netsplit::cli {
@@ -51,7 +52,7 @@ void link_test_folder(const fs::path& folder) {
 }
 
 Status store_report(const fs::path& folder, const std::string& report) {
-  return write_stored_file(folder / "report.txt", report);
+  return write_stored_file(folder / "report.txt", printable_text(report));
 }
 
 Status store_run(const fs::path& folder, const maelstrom::CheckedRun& run,

@@ -31,6 +31,9 @@ Utf8Character first_character(std::string_view text) {
   return overlong || surrogate || code > 0x10ffff ? invalid_byte : Utf8Character{code, size};
 }
 
+// Also true of an invalid byte.
+bool is_control(std::uint32_t code) { return code < 0x20 || (code >= 0x7f && code < 0xa0); }
+
 // Empty when the character can be written as it is.
 std::string_view xml_replacement(std::uint32_t code) {
   switch (code) {
@@ -47,7 +50,7 @@ std::string_view xml_replacement(std::uint32_t code) {
     case '\n':
       return "&#10;";
     default:
-      return code < 0x20 || code == 0x7f || code == 0xfffe || code == 0xffff ? "\uFFFD" : "";
+      return is_control(code) || code == 0xfffe || code == 0xffff ? "\uFFFD" : "";
   }
 }
 
@@ -71,9 +74,27 @@ std::string shell_quoted(std::string_view word) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
            std::string_view("-_./=,+:").find(c) != std::string_view::npos;
   };
-  if (!word.empty() && std::all_of(word.begin(), word.end(), is_plain)) return std::string(word);
+  // zsh expands a word that starts with "=".
+  if (!word.empty() && word.front() != '=' && std::all_of(word.begin(), word.end(), is_plain))
+    return std::string(word);
   std::string quoted = "'";
-  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  while (!word.empty()) {
+    const auto [code, size] = first_character(word);
+    // A report cannot hold a control character. A command substitution would drop a line feed.
+    if (is_control(code) && code != '\n') {
+      quoted += "'\"$(printf '";
+      for (const char c : word.substr(0, size)) {
+        const auto digit = [&](int shift) {
+          return static_cast<char>('0' + (static_cast<unsigned char>(c) >> shift & 7));
+        };
+        quoted += {'\\', digit(6), digit(3), digit(0)};
+      }
+      quoted += "')\"'";
+    } else {
+      quoted += code == '\'' ? "'\\''" : word.substr(0, size);
+    }
+    word.remove_prefix(size);
+  }
   return quoted + "'";
 }
 

@@ -4,6 +4,8 @@
 #include <array>
 #include <vector>
 
+#include "core/base/escape.h"
+
 namespace netsplit {
 namespace {
 
@@ -194,8 +196,8 @@ std::string markdown_text(const Explanation& explanation, std::string_view title
   if (link.empty()) return text;
   if (link.starts_with("http"))
     return text + "\n[" + escaped(phrase("Replay this run")) + "](<" + std::string(link) + ">)\n";
-  return text + "\n" + escaped(phrase("Replay this run")) + ":\n\n```sh\nnetsplit run '" +
-         std::string(link) + "'\n```\n";
+  return text + "\n" + escaped(phrase("Replay this run")) + ":\n\n```sh\nnetsplit run " +
+         shell_quoted(link) + "\n```\n";
 }
 
 }  // namespace netsplit

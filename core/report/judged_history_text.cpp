@@ -140,7 +140,7 @@ void add_object_details(HistoryReportLines& report, const JudgedHistory& judged,
   if (!judged.first_value.empty()) {
     report.paragraph(
         phrase("The history is linearizable with a different initial value: --initial {}",
-               {shell_quoted(harmless(judged.first_value))}));
+               {shell_quoted(judged.first_value)}));
   }
   if (judged.ruling != Ruling::not_linearizable) return;
   if (history.object == ObjectKind::queue && !history.of_run) {

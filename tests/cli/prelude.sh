@@ -37,3 +37,13 @@ lists_under() {
 }
 # Prints standard error without the failing seeds, which a sweep announces only if it runs for long enough.
 sweep_notes() { grep -v '^netsplit: seed [0-9]* fails; to reproduce: ' "$work/err"; }
+# random_text COUNT PIECE…: sets $text to COUNT of the pieces, and advances $seed. The sequence of
+# $RANDOM would depend on the version of bash.
+random_text() {
+  local count=$1 pieces=("${@:2}")
+  text=
+  for (( ; count > 0; count--)); do
+    seed=$(((seed * 1103515245 + 12345) % 2147483648))
+    text+=${pieces[(seed >> 16) % ${#pieces[@]}]}
+  done
+}

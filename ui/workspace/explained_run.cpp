@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/printable_text.h"
 #include "core/report/explanation_text.h"
 #include "ui/analysis/frame_budget.h"
 #include "ui/analysis/shown_violation.h"
@@ -182,11 +183,11 @@ Status copy_for_issue(Workspace& workspace, std::string_view) {
   if (!workspace.host.copy_text) return Error{phrase("There is no clipboard.")};
   const Result<std::string> link = workspace.share_link();
   const SequenceState& sequence = workspace.sequence;
-  workspace.host.copy_text(markdown_text(
+  workspace.host.copy_text(printable_text(markdown_text(
       sequence.is_open && sequence.explanation ? *sequence.explanation : explanation_of(workspace),
       translated(workspace.scenario, workspace.scenario.title),
       link ? workspace.url_of(link.value()) : "",
-      [](const Phrase& text) { return translated(text); }));
+      [](const Phrase& text) { return translated(text); })));
   workspace.say_toast(phrase("Copied the steps and the diagram as Markdown."), Tone::good);
   return Done{};
 }
