@@ -1,32 +1,18 @@
-// Writes the manual and its search index into SITE/docs, and the essay into SITE/essay. Run it in this folder:
-// node build.mjs SITE [URL], where URL is the site's public address.
-import { cpSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+// Writes the manual and its search index into SITE/docs, and the essay into SITE/essay. Each page gets its Markdown beside it,
+// which SITE/llms.txt lists. Run it in this folder: node build.mjs SITE [URL], where URL is the site's public address.
+import { cpSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, posix, relative, resolve } from 'node:path';
 // @ts-expect-error: the package has no type declarations.
 import { Eleventy, IdAttributePlugin } from '@11ty/eleventy';
 // @ts-expect-error: the package has no type declarations.
 import syntax_highlight from '@11ty/eleventy-plugin-syntaxhighlight';
 import { slug } from 'github-slugger';
 import * as pagefind from 'pagefind';
+import { moved_addresses, present_addresses, released_lines } from './addresses.mjs';
+import { contents_page, essay, headings, html_name, pages, read, root } from './pages.mjs';
 
-const root = resolve('../..');
 const site = resolve(process.argv[2]);
 const manual = join(site, 'docs');
-const contents_page = 'docs/README.md';
-const essay = 'docs/essay.md';
-const pages = ['CONTRIBUTING.md', ...readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`)]
-  .filter((page) => page !== essay);
-
-/** @param {string} page */
-const read = (page) => readFileSync(join(root, page), 'utf8');
-/** @param {string} page */
-const html_name = (page) => page === contents_page ? 'index.html' : `${basename(page, '.md').toLowerCase()}.html`;
-
-/** @param {string} page */
-function headings(page) {
-  const prose = read(page).replace(/^ *```[^]*?^ *```/gm, '');
-  return [...prose.matchAll(/^(#+) (.+)$/gm)].map(([, marks, text]) => ({ level: marks.length, text: text.replaceAll('`', ''), id: slug(text) }));
-}
 
 /**
  * Returns the address of a link's target in the site, or null for a folder. A source file is copied into the site as text.
@@ -40,7 +26,7 @@ function publish(page, link) {
   const suffix = anchor ? `#${anchor}` : '';
   if (file === essay) return `../essay/${suffix}`;
   if (pages.includes(file)) return (page === essay ? '../docs/' : '') + html_name(file) + suffix;
-  if (/^scenarios\/(\d|challenges\/(break|fix)-).*\.json$/.test(file)) return `../#${basename(file, '.json')}`;
+  if (/^scenarios\/(\d|playgrounds\/|challenges\/(break|fix)-).*\.json$/.test(file)) return `../#${basename(file, '.json')}`;
   if (statSync(join(root, file)).isDirectory()) return null;
   const copy = file.startsWith('docs/') ? relative('docs', file) : `source/${file}.txt`;
   cpSync(join(root, file), join(manual, copy));
@@ -91,12 +77,24 @@ function for_the_site(html, page) {
 function navigation() {
   const groups = read(contents_page).split(/^## /m).slice(1).map((section) => ({
     title: section.split('\n')[0],
-    links: [...section.matchAll(/^- \[(.+?)\]\((.+?)\)/gm)].map(([, text, link]) => ({ text, address: publish(contents_page, link) })),
+    links: [...section.matchAll(/^- \[(.+?)\]\((.+?)\)(.*)/gm)]
+      .map(([, text, link, description]) => ({ text, description, address: publish(contents_page, link) })),
   }));
   const listed = groups.flatMap(({ links }) => links.map(({ address }) => address));
   const missing = pages.find((page) => page !== contents_page && !listed.includes(html_name(page)));
   if (missing) throw new Error(`${contents_page} does not list ${missing}; expected a line "- [Title](${basename(missing)})"`);
   return groups;
+}
+
+// Lists, for each released page, the sections that it has lost. redirect.js follows these links.
+function moved_sections() {
+  /** @type {Record<string, { id: string, link: string }[]>} */
+  const by_page = {};
+  for (const [released, present] of moved_addresses(released_lines(), present_addresses())) {
+    const [page, id] = released.split('#');
+    (by_page[page] ??= []).push({ id, link: posix.relative(posix.dirname(page), present) });
+  }
+  return by_page;
 }
 
 /** @param {Record<string, Function>} eleventy */
@@ -105,8 +103,11 @@ function configure(eleventy) {
   eleventy.addPlugin(syntax_highlight);
   eleventy.addFilter('for_the_site', for_the_site);
   eleventy.addGlobalData('navigation', navigation());
-  eleventy.addGlobalData('reference', ['docs/designs.md', 'docs/parts.md'].flatMap((page) =>
-    headings(page).map((heading) => ({ ...heading, address: html_name(page) }))));
+  const moved = moved_sections();
+  eleventy.addGlobalData('moved', moved);
+  eleventy.addGlobalData('removed_pages', Object.keys(moved)
+    .filter((path) => !pages.some((page) => path === `docs/${html_name(page)}`))
+    .map((path) => ({ path, to_site: '../'.repeat(path.split('/').length - 1) })));
   for (const source of pages) {
     const address = html_name(source);
     eleventy.addTemplate(basename(source), read(source), {
@@ -134,8 +135,36 @@ function write_word_list() {
   writeFileSync(join(manual, 'words.js'), `const manual_words = ${JSON.stringify([...words].sort())};\n`);
 }
 
+/**
+ * Turns the address of a page of the manual, or of the essay, into that of its Markdown. Any other address stays.
+ * @param {string} address
+ */
+const markdown_address = (address) => address.replace(/\.html(?=#|$)/, '.md').replace(/essay\/(?=#|$)/, 'essay/index.md');
+
+/**
+ * Returns the page's Markdown, with links that work in the site.
+ * @param {string} page
+ */
+const markdown_for_the_site = (page) =>
+  read(page).replace(/^ *```[^]*?^ *```|\[((?:`[^`]*`|[^[\]`])*)\]\(([^):]+)\)|`[^`\n]*`/gm, (match, text, link) => {
+    if (link === undefined) return match;  // code
+    const address = publish(page, link);
+    return address ? `[${text}](${markdown_address(address)})` : text;
+  });
+
+// The index has the format of https://llmstxt.org. Its summary is the first line of text on the contents page.
+function write_markdown() {
+  for (const page of pages) writeFileSync(join(manual, markdown_address(html_name(page))), markdown_for_the_site(page));
+  writeFileSync(join(site, 'essay/index.md'), markdown_for_the_site(essay));
+  const sections = navigation().map(({ title, links }) => [`## ${title}\n`, ...links.map(({ text, address, description }) =>
+    `- [${text}](${process.argv[3] ?? ''}${posix.join('docs', markdown_address(address ?? ''))})${description}`)].join('\n'));
+  const [, summary] = read(contents_page).split(/[\r\n]+/);
+  writeFileSync(join(site, 'llms.txt'), `${['# Netsplit', `> ${summary}`, ...sections].join('\n\n')}\n`);
+}
+
 rmSync(manual, { recursive: true, force: true });
 cpSync('assets', manual, { recursive: true });
 await new Eleventy('templates', site, { quietMode: true, configPath: false, config: configure }).write();
+write_markdown();
 write_word_list();
 await write_search_index();

@@ -1,2 +1,8 @@
-// Leads from the released address reference.html#HEADING to that heading in the manual.
-location.replace(([...document.links].find((link) => link.hash === location.hash) ?? document.links[0]).href);
+// Leads from a released address to the present place of its section. A page that was removed leads to its first section by default.
+function follow_moved_section() {
+  const section = [...document.querySelectorAll('.moved')].find(({ id }) => `#${id}` === location.hash);
+  const link = (section ?? document.getElementById('removed-page'))?.querySelector('a');
+  if (link) location.replace(link.href);
+}
+follow_moved_section();
+addEventListener('hashchange', follow_moved_section);
