@@ -9,7 +9,7 @@
 #     text, and differences in spacing and in elapsed time are ignored.
 #   - The argument '#v1.…' stands for the first share link that the previous command printed.
 #   - A block after <!-- file: NAME --> is saved as NAME, and a diff block after
-#     <!-- edit: NAME --> is applied to NAME.
+#     <!-- edit: NAME --> is applied to NAME. A file that starts with #! is made executable.
 netsplit=$(cd "$(dirname "$1")" && pwd)/$(basename "$1")
 root=$(cd "$(dirname "$0")/../.." && pwd)
 # shellcheck source=tests/cli/prelude.sh
@@ -17,7 +17,13 @@ root=$(cd "$(dirname "$0")/../.." && pwd)
 shift
 if [ $# = 0 ]; then
   set -- "$root/README.md" \
-    "$root"/docs/{tutorial,designs,stuck,verify,checking,counterexamples,searching,judging}.md
+    "$root"/docs/{learn,teach,designs,tutorial,stuck,verify,checking,counterexamples,searching,judging}.md
+  (cd "$work" && "$netsplit" test -w echo --node-count 1 --time-limit 0.1 --bin "$root/tests/maelstrom/node.py" >out 2>err)
+  if command -v python3 >/dev/null && ! grep -qE 'ptrace is not permitted|restricts ptrace|needs Linux' "$work/err"; then
+    set -- "$@" "$root/docs/programs.md"
+  else
+    skip 'the commands of docs/programs.md, which need Python and virtual time'
+  fi
 fi
 
 normalize() { sed -E 's/ +/ /g; s/^ //; s/ $//; s/, in [0-9.]+ m?s;/, in TIME;/; s/^Took .*/Took TIME/'; }
@@ -71,6 +77,7 @@ test_page() {
       [[ $line == '```'* ]] && language=${line:3} language=${language:-text} block=''
     elif [ "$line" = '```' ]; then
       [ "$action" = file ] && printf '%s' "$block" >"$file"
+      [ "$action" = file ] && [[ $block == '#!'* ]] && chmod +x "$file"
       [ "$action" = edit ] && apply_diff "$file" "$block"
       language='' action=''
     else
