@@ -85,7 +85,7 @@ lab.test('the address of a moved section or a removed page redirects', async ({ 
     ['reference.html#database', 'parts.html#database'],
     ['reference.html#limits', 'design-api.html#limits'],
     ['docs/verify.html#the-fault-model', 'formats.html#the-fault-model'],
-    ['docs/formats.html#example', 'teach.html#3-write-a-lesson'],  // only the fragment changes at first
+    ['docs/formats.html#example', 'teach.html#3-write-a-lesson'],
     ['docs/stuck.html#when-you-are-stuck', 'stuck.html#modelling-recipes'],
   ]) {
     await page.goto(`${url}${old}`, { waitUntil: 'commit' });
@@ -98,9 +98,10 @@ lab.test('llms.txt lists the Markdown of every page, whose links exist in the si
   // The index has absolute links if the build knows the site's address.
   const index = await (await page.request.get(`${url}llms.txt`)).text();
   const listed = [...index.matchAll(/((?:docs|essay)\/[\w-]+\.md)\)/g)].map(([, path]) => path);
+  listed.push(join('docs', 'index.md'));
   const pages = readdirSync(folder).filter((name) => name.endsWith('.html')).map((name) => `docs/${name.replace('.html', '.md')}`);
-  assert.deepEqual([...listed, 'docs/index.md'].sort(), [...pages, 'essay/index.md'].sort());
-  for (const path of [...listed, 'docs/index.md']) {
+  assert.deepEqual(listed.sort(), [...pages, 'essay/index.md'].sort());
+  for (const path of listed) {
     const response = await page.request.get(`${url}${path}`);
     assert.equal(response.headers()['content-type'], 'text/markdown; charset=utf-8');
     for (const link of links(await response.text())) assert.ok(existsSync(join(site, dirname(path), link)), `${path} links to ${link}`);
