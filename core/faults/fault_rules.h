@@ -1,5 +1,5 @@
 // What a fault model allows in one scenario. Every search asks this class, so a key or a bound of
-// the model means the same to all of them. docs/verify.md describes the keys.
+// the model means the same to all of them. docs/formats.md describes the keys.
 #pragma once
 
 #include <array>

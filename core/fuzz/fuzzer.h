@@ -1,5 +1,5 @@
-// The fuzzer: a coverage-guided search for a run that violates a property. docs/searching.md
-// describes the strategies.
+// The fuzzer: a coverage-guided search for a run that violates a property.
+// docs/checker-internals.md describes the strategies.
 //
 // Runs are planned in rounds from what the earlier rounds found, and merged in order. The result
 // therefore depends on the seed and the number of runs, and not on the number of threads.

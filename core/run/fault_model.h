@@ -1,4 +1,4 @@
-// The faults under which a scenario claims its properties. docs/verify.md lists the keys.
+// The faults under which a scenario claims its properties. docs/formats.md lists the keys.
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 // What turns a scenario into a playground: the window starts it at once, lets it run without an
-// end, and offers its controls and suggestions. docs/lessons.md describes the keys.
+// end, and offers its controls and suggestions. docs/formats.md describes the keys.
 #pragma once
 
 #include <cstddef>

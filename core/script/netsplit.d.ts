@@ -106,7 +106,7 @@ declare function withoutUndefined(value: any): any;
 declare function noteSelector(name: string, hasData?: boolean): void;
 /** Prints a warning, at the script's line that is running, or else at the first occurrence of `word`. */
 declare function noteMistake(text: string, word?: string): void;
-/** Tells `verify` that this run depends on a simplification of a built-in part, which `verify` then lists under "Not tried". */
+/** Tells `verify` that this run depends on a simplification of a built-in part, which `verify` then lifts, or lists under "Not modelled". */
 declare function noteSimplification(name: string): void;
 /** Whether a timer has resumed this handler. A part uses it to tell the timeout of its own call from a timeout that the callee has passed on. */
 declare function resumedByTimer(): boolean;

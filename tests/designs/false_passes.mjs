@@ -120,7 +120,7 @@ if (options.show) {
 } else {
   const mutants = all_mutants().slice(0, options.count);
   await in_parallel(mutants, first_search);
-  await in_parallel(mutants, deep_search);
   await in_parallel(mutants, oracle_search);
+  await in_parallel(mutants, deep_search);
   print_counts(mutants);
 }

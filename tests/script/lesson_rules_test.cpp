@@ -1,4 +1,4 @@
-// The rules of docs/lessons.md that a program can check, for every lesson of the library.
+// The rules of CONTRIBUTING.md that a program can check, for every lesson of the library.
 #include <doctest/doctest.h>
 
 #include <algorithm>
