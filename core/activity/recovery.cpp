@@ -80,8 +80,10 @@ class RecoveryWait {
       // Only NTP is pending if there is no time. The property is evaluated ever more rarely.
       const Time next_us = pending.first_us == never_us ? 2 * end_us : pending.first_us;
       end_us = std::max(next_us, end_us + (end_us - first_end_us_) / 4);
-      if (end_us > search_end_max_us)
+      if (end_us > search_end_max_us) {
+        if (recovers_beyond_searches()) return Recovery::recovered;
         return rounds >= rounds_min ? Recovery::stalled : Recovery::too_late;
+      }
       if (const std::optional<Recovery> decided = simulate_until(end_us)) return *decided;
       if (run_.ending() == Ending::running || run_.ending() == Ending::too_many_steps)
         return rounds >= rounds_min ? Recovery::stalled : Recovery::too_many_steps;
@@ -119,6 +121,19 @@ class RecoveryWait {
       if (decided) return decided;
     }
     return std::nullopt;
+  }
+
+  // A nightly task reaches the end of the searched time in a few steps, but its deadline may be
+  // weeks away.
+  bool recovers_beyond_searches() const {
+    if (run_.setup().protocol != script_protocol || is_stall_forecast_) return false;
+    const std::unique_ptr<Session> ahead = run_.clone();
+    ahead->set_until(forecast_horizon_us);
+    while (ahead->step_unrecorded()) {
+      if (reason_to_stop(*ahead)) return false;
+      if (ahead->steps() > run_.steps() + forecast_steps_max) ahead->set_until(ahead->now_us());
+    }
+    return ahead->properties()[property_].standing == PropertyStatus::holds;
   }
 
   // A forecast can decide that the run recovers. Only the ordinary run decides that it has stalled.

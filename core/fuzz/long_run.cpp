@@ -19,7 +19,6 @@ constexpr std::uint64_t skipping_steps_max = 2'000;
 constexpr std::int64_t long_run_time_divisor = 10;  // its share of a time limit
 
 constexpr std::uint64_t forecast_test_steps_max = 120'000;
-constexpr Time leaps_end_us = hours(100 * 24);
 constexpr Time first_leap_us = seconds(600);
 
 // A budget is stated for a run of the scenario's length, so a longer run must not judge it.
@@ -117,7 +116,7 @@ std::optional<Finding> forecast_violation(const Session& run, const RunJudge& ju
     if (!repetition.observe(*ahead)) continue;
     if (std::optional<Finding> found = finding_so_far(*ahead, judge, control)) return found;
     const Time now_us = ahead->now_us();
-    if (repetition.repeats_forever(*ahead) || now_us >= leaps_end_us) break;
+    if (repetition.repeats_forever(*ahead)) break;
     repetition.skip_to(*ahead,
                        std::min(repetition.next_change_us(*ahead), 2 * now_us + first_leap_us));
   }

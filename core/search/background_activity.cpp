@@ -153,6 +153,17 @@ BackgroundActivity background_activity(const Session& initial, const Setup& setu
   return found;
 }
 
+std::set<Time> new_message_times_us(const Session& initial, const SearchControl& control) {
+  Setup endless = initial.setup();
+  endless.until_us = check::search_end_max_us;
+  const std::unique_ptr<Session> run = fuzz::continued_with(initial, std::move(endless));
+  NewMessageFinder new_messages;
+  while (run->steps() < rare_round_steps && !control.should_stop_at(run->steps()) &&
+         handler_error(run->properties()) == nullptr && run->step_unrecorded())
+    new_messages.observe(*run);
+  return new_messages.times_us();
+}
+
 std::vector<Time> steps_beyond_us(const Session& initial, const Setup& background, Time end_us,
                                   const SearchControl& control) {
   const std::set<Time> idle_us = step_times_us(initial, background, end_us, control);

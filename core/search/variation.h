@@ -21,6 +21,7 @@ struct Variation {
     spacing,
     timeout,
     expiry,
+    late_call,
     clock_skew,
     server_error,
     jitter,
@@ -52,6 +53,7 @@ struct Variation {
   std::optional<check::FaultModel> fault_model = {};  // if it differs from the scenario's
   // The setup without the moved calls. Each case agrees with it until the first of those calls.
   std::optional<Setup> background = {};
+  Time first_fault_us = 0;     // a case shares the steps before this time with the background
   Phrase gap = {};             // a part of it that no search can afford
   bool is_irrelevant = false;  // no run can depend on it
 };

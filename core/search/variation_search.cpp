@@ -19,11 +19,11 @@ constexpr std::uint64_t faults_per_turn = 16;
 constexpr std::uint64_t random_prefix_steps_max = 2'000;  // every random run repeats them
 constexpr std::uint64_t tested_forecasts_max = 3;
 
-Time first_difference_us(const Setup& setup, const Setup& background) {
-  const auto entry = std::mismatch(setup.script.begin(), setup.script.end(),
-                                   background.script.begin(), background.script.end())
-                         .first;
-  return entry == setup.script.end() ? 0 : entry->at_us;
+Time first_difference_us(const Setup& setup, const Variation& variation) {
+  const std::vector<Input>& shared = variation.background->script;
+  const auto entry =
+      std::mismatch(setup.script.begin(), setup.script.end(), shared.begin(), shared.end()).first;
+  return entry == setup.script.end() ? variation.first_fault_us : entry->at_us;
 }
 
 std::vector<std::string> with_error_property(std::vector<std::string> properties,
@@ -88,7 +88,7 @@ fuzz::RunJudge VariationSearch::judge_for(const Setup& setup,
 // The cases share the steps before their first moved call, which may be thousands of polls.
 const Session& VariationSearch::before(const Setup& setup) {
   if (!result.background) return *initial_;
-  const Time from_us = first_difference_us(setup, *result.background);
+  const Time from_us = first_difference_us(setup, result);
   if (prefixes_.empty()) prefixes_[0] = fuzz::continued_with(*initial_, *result.background);
   const auto nearest = std::prev(prefixes_.upper_bound(from_us));
   if (nearest->second->next_due_us() >= from_us) return *nearest->second;
@@ -157,7 +157,7 @@ void VariationSearch::begin_next_case(const std::vector<std::string>& properties
     search.activity = check::measure_activity(*search.start, should_stop);
     single_steps_ += search.activity.steps;
   }
-  if (result.background) search.activity.begin_us = first_difference_us(setup, *result.background);
+  if (result.background) search.activity.begin_us = first_difference_us(setup, result);
   search.activity.end_us += setup.until_us - scenario_.setup.until_us;
   search.rules.emplace(fault_model().value_or(check::default_fault_model()), setup);
   search.stage.emplace(*search.start, *search.rules, search.activity, judge_for(setup, properties),

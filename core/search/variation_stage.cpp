@@ -206,6 +206,14 @@ void VariationStage::conclude(const Exercised& exercised) {
                                     report_.failed_preconditions.end(), is_clock_read);
   for (const std::unique_ptr<VariationSearch>& search : searches_)
     report_.variations.push_back(search->conclusion());
+  // If any further call fails, the time of that call is no assumption.
+  const auto is_failed_call = [](const TriedVariation& one) {
+    return one.violated && one.kind == Variation::Kind::second_call;
+  };
+  if (std::any_of(report_.variations.begin(), report_.variations.end(), is_failed_call)) {
+    std::erase_if(report_.variations,
+                  [](const TriedVariation& one) { return one.kind == Variation::Kind::late_call; });
+  }
 }
 
 }  // namespace netsplit

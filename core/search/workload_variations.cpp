@@ -278,14 +278,23 @@ std::vector<Time> WorkloadVariations::distances_us(const Exercised& exercised) c
   return distances;
 }
 
+bool WorkloadVariations::is_service(NodeId node) const {
+  const DesignInfo* design = initial_.protocol().design;
+  return design != nullptr && design->part_of(initial_.node_role(node)) == nullptr;
+}
+
+// It outlasts every fault, but a run can afford to wait for it.
+bool WorkloadVariations::is_long_timer(Time length_us) const {
+  return length_us >= longest_fault_of(scenario_) &&
+         length_us <= activity_.affordable_us(distance_steps_max);
+}
+
 // The first call may start a long timer of a service, whose work then meets the second call.
 std::vector<Time> WorkloadVariations::distances_to_timers_us(const Exercised& exercised) const {
   const Time fault_us = longest_fault_of(scenario_);
   std::vector<Time> distances;
   for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
-    const DesignInfo* design = initial_.protocol().design;
-    if (design != nullptr && design->part_of(initial_.node_role(timer.first)) == nullptr &&
-        length_us >= fault_us && length_us <= activity_.affordable_us(distance_steps_max))
+    if (is_service(timer.first) && is_long_timer(length_us))
       distances.insert(distances.end(), {length_us, length_us - fault_us * 9 / 10});
   }
   return distances;
@@ -352,6 +361,42 @@ Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) con
   return variation;
 }
 
+// A property may be meant only for the calls within one window, so this is an assumption.
+Variation WorkloadVariations::call_after_expiry(const Exercised& exercised) const {
+  std::set<Time> distances;
+  for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
+    if (!is_service(timer.first) && is_long_timer(length_us))
+      distances.insert(length_us + length_us / 10);
+  }
+  const std::vector<Time> distances_us(distances.begin(), distances.end());
+  Variation variation = second_call(distances_us);
+  if (variation.cases.empty()) variation = spacing(distances_us);
+  variation.kind = VariationKind::late_call;
+  variation.what = phrase("a call after an expiry");
+  variation.consequence = Consequence::assumption;
+  variation.assumption = phrase("no call comes after an expiry");
+  variation.effort = {.cases_with_faults = 1, .faults_per_case = 32, .random_runs = 0};
+  return variation;
+}
+
+// The single faults of the scenario end before a deadline of days, and so miss the code behind it.
+Variation WorkloadVariations::faults_in_late_code() const {
+  Variation variation{.kind = VariationKind::long_wait,
+                      .what = phrase("faults in the code that first runs after a long wait"),
+                      .consequence = Consequence::violation,
+                      .effort = {.random_runs = 0}};
+  const std::set<Time> times_us = new_message_times_us(initial_, control_);
+  const auto late = times_us.upper_bound(activity_.end_us);
+  if (late == times_us.end()) return variation;
+  Setup longer = own_;
+  longer.until_us += *times_us.rbegin();
+  if (longer.until_us > check::search_end_max_us) return variation;
+  variation.first_fault_us = *late;
+  variation.background = longer;
+  variation.cases = {std::move(longer)};
+  return variation;
+}
+
 std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) const {
   std::vector<Variation> variations;
   if (!clients_.empty()) {
@@ -368,7 +413,9 @@ std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) co
                             .consequence = Consequence::violation,
                             .effort = {.random_runs = 0},
                             .cases = {own_}});
+      variations.push_back(faults_in_late_code());
     }
+    if (!clients_.empty()) variations.push_back(call_after_expiry(exercised));
     const Time patience_us = std::max(longest_fault_of(scenario_), seconds(30));
     if (has_call_with_default_timeout(exercised)) {
       const std::string timeout = "\"" + format_duration(patience_us) + "\"";

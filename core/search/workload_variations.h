@@ -42,9 +42,13 @@ class WorkloadVariations {
   std::set<NodeId> clients_where(bool (*test)(const Client&)) const;
   Variation start_time(const std::set<NodeId>& moved, Time delay_max_us) const;
   std::vector<Time> distances_us(const Exercised& exercised) const;
+  bool is_service(NodeId node) const;
+  bool is_long_timer(Time length_us) const;
   std::vector<Time> distances_to_timers_us(const Exercised& exercised) const;
   Variation second_call(const std::vector<Time>& distances_us) const;
   Variation spacing(const std::vector<Time>& distances_us) const;
+  Variation call_after_expiry(const Exercised& exercised) const;
+  Variation faults_in_late_code() const;
 
   const Scenario& scenario_;
   const Setup& own_;

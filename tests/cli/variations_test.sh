@@ -48,6 +48,13 @@ expect 1 verify day-old-orders.js --runs 200
 prints "It takes one fault"
 edited 0 day-old-orders.js 's/charge(n, 5)/charge(n, 5, { idempotencyKey: n })/; s/charge(id, 5)/charge(id, 5, { idempotencyKey: id })/'
 
+# Code behind a deadline of days gets faults too, and a deadline of weeks is no liveness violation.
+expect 1 verify trial-end.js --runs 300
+prints "It takes one fault"
+replays charged_once
+edited 0 trial-end.js 's/`${id}-${Math.floor(now \/ DAY)}`/id/'
+runs=30 edited 0 trial-end.js 's/3 \* DAY/30 * DAY/; s/chargedOnce: .*/paid({ parts: { db } }) { if (db.rows("trials").some((row) => !row.paid)) return "Unpaid."; } };/; s/const always/const eventually/'
+
 # Another workload is amber, unless the user asks for a robust design.
 for design in one-buyer buyer-and-viewer; do
   expect 0 verify $design.js --runs 200 --out unwanted.json
@@ -75,6 +82,7 @@ runs=600 edited 0 patient-caller.js 's/Like({ user: n })/Like({ user: n }, { tim
 # An assumption gets one line, and its run on request.
 expect 0 verify login-limit-fixed.js --runs 400 --robust
 prints "Relies on      no fault outlasts the 5min expiry in redis; otherwise limited is violated"
+prints "no call comes after an expiry; otherwise limited is violated"
 omits "Why:"
 expect 0 verify login-limit-fixed.js --runs 400 --assumptions
 prints "· limited (safety): holds only if no fault outlasts"
