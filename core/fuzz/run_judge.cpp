@@ -91,8 +91,11 @@ bool RunJudge::is_stuck(const Session& session, std::size_t property, JudgedRun&
       check::judge_run(*continued, property, [this] { return control_.should_stop(); });
   run.steps += continued->steps() - session.steps();
   run.steps_in_calm += continued->steps() - session.steps();
-  if (outcome == RunOutcome::satisfied) run.results[property] = JudgedRun::Result::satisfied;
-  if (outcome == RunOutcome::undecided) run.results[property] = JudgedRun::Result::undecided;
+  // must_end() can see a run that has just ended, before finish() has created the results.
+  if (!run.results.empty()) {
+    if (outcome == RunOutcome::satisfied) run.results[property] = JudgedRun::Result::satisfied;
+    if (outcome == RunOutcome::undecided) run.results[property] = JudgedRun::Result::undecided;
+  }
   if (outcome == RunOutcome::unfinished) run.complete = false;
   return outcome == RunOutcome::violated;
 }

@@ -35,13 +35,13 @@ std::string wrapped(const std::string& text, const std::string& separator) {
 
 }  // namespace
 
-TEST_CASE("plain text: UTF-16, byte order marks and CRLF become UTF-8 with LF") {
+TEST_CASE("plain text: UTF-16, byte order marks, CRLF and CR become UTF-8 with LF") {
   for (const bool big_endian : {false, true}) {
     CHECK(plain_text(as_utf16(u"\uFEFFaß€\U0001F600\r\n", big_endian)) == "aß€\U0001F600\n");
     CHECK(plain_text(as_utf16(u"{}\r\n", big_endian)) == "{}\n");
     CHECK(plain_text(as_utf16(u"\uFEFF\xD800x", big_endian)) == "\uFFFDx");
   }
-  CHECK(plain_text("\uFEFFa\r\n\r\nb\r") == "a\n\nb\r");
+  CHECK(plain_text("\uFEFFa\r\n\r\nb\r") == "a\n\nb\n");
   CHECK(plain_text("").empty());
 }
 
