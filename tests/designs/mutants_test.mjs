@@ -1,8 +1,10 @@
 // Compares a fixed sample of the mutants with their stored labels. NETSPLIT names the program.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { all_mutants, labels_file, read_labels, verify } from './mutants.mjs';
 import { mutants_of } from './mutation_operators.mjs';
+import { with_random_clients } from './second_oracle.mjs';
 
 test('each operator makes its mistake', () => {
   const design = (body) => `class A { async f() { ${body} } }`;
@@ -16,6 +18,14 @@ test('each operator makes its mistake', () => {
   check('parallel-calls', 'await a(); await b();', 'await Promise.all([a(), b()]);');
   check('swallow-failure', 'await a();', 'await a().catch(() => {});');
   check('leave-transaction', 'db.transaction((tx) => tx.get());', 'db.transaction((tx) => db.get());');
+});
+
+test('the second oracle finds a bug that needs a second call', async () => {
+  const source = readFileSync(new URL('workloads/one-buyer.js', import.meta.url), 'utf8');
+  const label_with = async (factor) => (await verify(process.env.NETSPLIT,
+    { id: 'one-buyer', source: with_random_clients(source, factor) }, ['--runs', 600])).label;
+  assert.equal(await label_with(2), 'killed');
+  assert.notEqual(await label_with(1), 'killed');
 });
 
 const labels = read_labels(labels_file);
