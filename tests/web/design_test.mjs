@@ -91,7 +91,7 @@ lab.test('a design links to its reference, and completes the methods of its part
   const opened = at.page.context().waitForEvent('page');
   await at.page.locator('#editor #reference').click();
   const reference = await opened;
-  await reference.locator('h1#testing-your-own-design').waitFor();
+  await reference.locator('h1#the-design-api').waitFor();
   await reference.close();
   await at.page.locator('.cm-content').focus();
   await at.page.keyboard.press('Control+End');
@@ -112,13 +112,13 @@ lab.test('after an edit, Verify in the top bar verifies again and does not close
   await begin(at, 'checkout', 'Checkout');
   await at.press('design:run');
   await at.press('check');
-  await verify_ends_with(at, /charged.once is violated/i);
+  await verify_ends_with(at, /charged.at.most.once is violated/i);
   await at.press('check.open.0');
   await append(at, '// a comment');
   await at.shows((state) => state.design.replay === 'still_fails' && state.checker.found, 'the lab replays the finding');
   await at.shows((state) => !verify_task(state).headline || verify_task(state).stale, 'the verdict is out of date');
   await at.press('check');
-  const state = await verify_ends_with(at, /charged.once is violated/i);
+  const state = await verify_ends_with(at, /charged.at.most.once is violated/i);
   assert.equal(state.checker.open, true);
   assert.equal(verify_task(state).stale, false);
 }, options);
@@ -141,7 +141,7 @@ lab.test('while the code has an error, Verify says so and does not report on the
   await at.control('check.code');
   await at.replace_code(source);
   await at.press('check.start');
-  await verify_ends_with(at, /charged.once is violated/i);
+  await verify_ends_with(at, /charged.at.most.once is violated/i);
 }, options);
 
 lab.test('on a phone, Verify leads back to code that has an error', async (at) => {

@@ -278,7 +278,7 @@ function resume(address) {
 }
 
 function show_bar() {
-  const guide = running.includes('netsplit/parts') ? 'docs/designs.html' : 'docs/protocols.html';
+  const guide = running.includes('netsplit/parts') ? 'docs/design-api.html' : 'docs/protocols.html';
   fill(bar, button('reference', words('Manual'), () => window.open(guide, '_blank', 'noopener'), 'plain'),
     button('download', words('Download'), download, 'plain'),
     ...beside_result ? [] : [button('close', words('Close'), close, 'plain')]);
