@@ -65,7 +65,8 @@ lab.test('marks have signs and names, scroll into view, and follow their lines d
   await at.replace_code(source);
   await at.page.keyboard.press('Control+Enter');
   await at.shows(({ checker }) => checker.tasks.some(({ kind }) => kind === 'verify'), 'Ctrl+Enter verifies');
-}, laptop);
+  // CodeMirror warns if its estimate of the wrapped lines needs more than five rounds, as it does after these blank lines.
+}, { ...laptop, expected: /Viewport failed to stabilize/ });
 
 lab.test('completion follows parts through renamed nodes, destructuring, callbacks and options', async (at) => {
   await open_checkout(at);
