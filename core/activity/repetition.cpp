@@ -194,4 +194,6 @@ void Repetition::skip_to(Session& run, Time to_us) {
   repeats_ = false;
 }
 
+bool has_read_clock(const Session& run) { return clock_reads_of(run).value_or(0) > 0; }
+
 }  // namespace netsplit::check

@@ -54,4 +54,7 @@ class Repetition {
   bool repeats_ = false;
 };
 
+// Whether a handler of a script has read a clock in this run.
+bool has_read_clock(const Session& run);
+
 }  // namespace netsplit::check

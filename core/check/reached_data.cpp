@@ -8,8 +8,6 @@
 namespace netsplit::check {
 namespace {
 
-constexpr std::size_t recent_count = 1 << 14;
-
 template <class... Numbers>
 std::uint64_t hash_of_record(std::string_view name, Numbers... numbers) {
   Hasher hasher;
@@ -46,8 +44,7 @@ std::uint64_t with_nodes(std::uint64_t hash, std::uint64_t read, std::size_t cou
 
 }  // namespace
 
-ReachedData::ReachedData(const CheckedProtocol& protocol)
-    : protocol_(protocol), recent_(recent_count), reads_(protocol.properties.size()) {}
+ReachedData::ReachedData(const CheckedProtocol& protocol) : protocol_(protocol) { clear(); }
 
 void ReachedData::add(std::size_t property, const Moment& moment) {
   // A compiled property does not say what it reads, and all its nodes are the stronger test.
@@ -60,23 +57,23 @@ void ReachedData::add(std::size_t property, const Moment& moment) {
   const std::size_t count = moment.nodes.size();
   const std::uint64_t states =
       with_nodes(rest, read.nodes, count, [&](std::size_t i) { return moment.node_hashes[i]; });
-  std::atomic<std::uint64_t>& recent = recent_[states % recent_count];
-  if (recent.load(std::memory_order_relaxed) == states) return;
-  recent.store(states, std::memory_order_relaxed);
-  const std::lock_guard lock(guard_);
-  reads_[property].insert(read);
-  seen_.insert(with_nodes(rest, read.nodes, count, [&](std::size_t i) {
-    const auto [known, is_new] = data_by_state_.try_emplace(moment.node_hashes[i]);
-    if (is_new) known->second = hash_of_node(moment.nodes[i]);
-    return known->second;
-  }));
+  if (recent_.repeats(states)) return;
+  seen_.change([&](Seen& seen) {
+    seen.reads[property].insert(read);
+    seen.data.insert(with_nodes(rest, read.nodes, count, [&](std::size_t i) {
+      const auto [known, is_new] = seen.data_by_state.try_emplace(moment.node_hashes[i]);
+      if (is_new) known->second = hash_of_node(moment.nodes[i]);
+      return known->second;
+    }));
+  });
 }
 
 void ReachedData::clear() {
-  for (std::atomic<std::uint64_t>& recent : recent_) recent.store(0, std::memory_order_relaxed);
-  for (std::set<Read>& read : reads_) read.clear();
-  data_by_state_.clear();
-  seen_.clear();
+  recent_.clear();
+  seen_.change([&](Seen& seen) {
+    seen = {};
+    seen.reads.resize(protocol_.properties.size());
+  });
 }
 
 std::uint64_t ReachedData::hash_of_node(const void* state) const {
@@ -86,11 +83,14 @@ std::uint64_t ReachedData::hash_of_node(const void* state) const {
 
 bool ReachedData::contains(std::size_t property, std::span<const std::uint64_t> nodes,
                            const WorldBase& world) const {
-  return std::any_of(reads_[property].begin(), reads_[property].end(), [&](const Read& read) {
-    const std::uint64_t rest = hash_without_nodes(property, read, world.history(), world.facts());
-    return seen_.contains(
-        with_nodes(rest, read.nodes, nodes.size(), [&](std::size_t i) { return nodes[i]; }));
-  });
+  const Seen& seen = seen_.settled();
+  return std::any_of(
+      seen.reads[property].begin(), seen.reads[property].end(), [&](const Read& read) {
+        const std::uint64_t rest =
+            hash_without_nodes(property, read, world.history(), world.facts());
+        return seen.data.contains(
+            with_nodes(rest, read.nodes, nodes.size(), [&](std::size_t i) { return nodes[i]; }));
+      });
 }
 
 }  // namespace netsplit::check

@@ -2,16 +2,14 @@
 // reductions preserve only what a property reads, so each property has its own set.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
-#include <mutex>
+#include <map>
 #include <set>
 #include <span>
-#include <unordered_map>
-#include <unordered_set>
 #include <vector>
 
 #include "core/check/checked_protocol.h"
+#include "core/threads/guarded.h"
 
 namespace netsplit::check {
 
@@ -40,13 +38,15 @@ class ReachedData {
   };
 
  private:
+  struct Seen {
+    std::map<std::uint64_t, std::uint64_t> data_by_state;
+    std::vector<std::set<Read>> reads;  // by property
+    std::set<std::uint64_t> data;
+  };
+
   const CheckedProtocol& protocol_;
-  // Most states repeat the nodes of a recent state, and are recognized without the lock.
-  std::vector<std::atomic<std::uint64_t>> recent_;
-  std::mutex guard_;
-  std::unordered_map<std::uint64_t, std::uint64_t> data_by_state_;
-  std::vector<std::set<Read>> reads_;  // by property
-  std::unordered_set<std::uint64_t> seen_;
+  RecentHashes recent_;  // most states repeat the nodes of a recent state
+  Guarded<Seen> seen_;
 };
 
 }  // namespace netsplit::check

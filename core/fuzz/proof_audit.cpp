@@ -4,7 +4,6 @@
 #include <bit>
 #include <map>
 #include <memory>
-#include <unordered_map>
 #include <utility>
 
 #include "core/activity/repetition.h"
@@ -182,7 +181,7 @@ class AuditedRun {
   const AuditedCheck& check_;
   Session& run_;
   std::vector<std::uint64_t> nodes_;
-  std::unordered_map<std::uint64_t, std::uint64_t> data_by_state_;
+  std::map<std::uint64_t, std::uint64_t> data_by_state_;
   std::map<std::pair<NodeId, std::uint16_t>, std::uint32_t> firings_;
 };
 

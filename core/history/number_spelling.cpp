@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cmath>
 #include <cstdint>
-#include <cstdlib>
 #include <map>
 #include <utility>
 
@@ -14,6 +12,7 @@ namespace netsplit::check {
 namespace {
 
 constexpr std::int64_t padding_max = 30;  // a number that needs more zeros keeps an exponent
+constexpr std::size_t float_digits = 15;  // that a 64-bit floating-point number always keeps
 
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
@@ -44,6 +43,35 @@ std::string decimal_text(std::string digits, std::int64_t exponent) {
   return "0." + std::string(static_cast<std::size_t>(-point), '0') + digits;
 }
 
+std::optional<std::string> number_text(std::string_view text, bool rounds) {
+  if (text.ends_with('N') || text.ends_with('M')) text.remove_suffix(1);
+  const bool is_negative = take_sign(text);
+  const std::string_view whole = take_digits(text);
+  const std::string_view fraction = take_prefix(text, '.') ? take_digits(text) : "";
+  if (whole.empty() && fraction.empty()) return std::nullopt;
+  std::int64_t exponent = 0;
+  if (take_prefix(text, 'e') || take_prefix(text, 'E')) {
+    const bool is_small = take_sign(text);
+    const std::string_view power = take_digits(text);
+    std::int32_t size = 0;
+    if (std::from_chars(power.data(), power.data() + power.size(), size).ec != std::errc())
+      return std::nullopt;
+    exponent = is_small ? -size : size;
+  }
+  if (!text.empty()) return std::nullopt;
+  std::string digits = std::string(whole).append(fraction);
+  digits.erase(0, digits.find_first_not_of('0'));
+  if (digits.empty()) return "0";
+  exponent -= std::ssize(fraction);
+  if (rounds && digits.size() > float_digits) {
+    exponent += std::ssize(digits) - std::int64_t{float_digits};
+    const int carry = digits[float_digits] >= '5' ? 1 : 0;
+    digits = std::to_string(std::stoll(digits.substr(0, float_digits)) + carry);
+  }
+  for (; digits.back() == '0'; ++exponent) digits.pop_back();
+  return (is_negative ? "-" : "") + decimal_text(std::move(digits), exponent);
+}
+
 // Neither EDN nor JSON allows leading zeros.
 bool is_zero_padded(std::string_view number) {
   take_sign(number);
@@ -66,19 +94,18 @@ struct SpelledNumber {
   std::int64_t line = 0;
 };
 
-// Whether a number is in a key, and the nearest double. Only numbers in one group can be confused.
-using NumberGroup = std::pair<bool, double>;
+// Whether a number is in a key, and its rounded value. Only numbers in one group can be confused.
+using NumberGroup = std::pair<bool, std::string>;
 
 void for_each_number(const RecordedHistory& history, bool skips_plain_integers,
-                     const std::function<void(NumberGroup, const SpelledNumber&)>& visit) {
+                     const std::function<void(const NumberGroup&, const SpelledNumber&)>& visit) {
   bool is_key = false;
   std::int64_t line = 0;
   const std::function<void(std::string_view)> visit_atom = [&](std::string_view atom) {
     if (skips_plain_integers && is_plain_integer(atom)) return;
     std::optional<std::string> canonical = canonical_number(atom);
     if (!canonical) return;
-    const double nearest = std::strtod(canonical->c_str(), nullptr);
-    visit({is_key, nearest}, {atom, std::move(*canonical), line});
+    visit({is_key, number_text(atom, true).value_or("")}, {atom, std::move(*canonical), line});
   };
   for (const RecordedOperation& operation : history.operations) {
     line = operation.line;
@@ -94,27 +121,7 @@ void for_each_number(const RecordedHistory& history, bool skips_plain_integers,
 }  // namespace
 
 std::optional<std::string> canonical_number(std::string_view text) {
-  if (text.ends_with('N') || text.ends_with('M')) text.remove_suffix(1);
-  const bool is_negative = take_sign(text);
-  const std::string_view whole = take_digits(text);
-  const std::string_view fraction = take_prefix(text, '.') ? take_digits(text) : "";
-  if (whole.empty() && fraction.empty()) return std::nullopt;
-  std::int64_t exponent = 0;
-  if (take_prefix(text, 'e') || take_prefix(text, 'E')) {
-    const bool is_small = take_sign(text);
-    const std::string_view power = take_digits(text);
-    std::int32_t size = 0;
-    if (std::from_chars(power.data(), power.data() + power.size(), size).ec != std::errc())
-      return std::nullopt;
-    exponent = is_small ? -size : size;
-  }
-  if (!text.empty()) return std::nullopt;
-  std::string digits = std::string(whole).append(fraction);
-  digits.erase(0, digits.find_first_not_of('0'));
-  if (digits.empty()) return "0";
-  exponent -= std::ssize(fraction);
-  for (; digits.back() == '0'; ++exponent) digits.pop_back();
-  return (is_negative ? "-" : "") + decimal_text(std::move(digits), exponent);
+  return number_text(text, false);
 }
 
 void for_each_atom(std::string_view value, const std::function<void(std::string_view)>& visit) {
@@ -139,18 +146,18 @@ void for_each_atom(std::string_view value, const std::function<void(std::string_
 void warn_of_ambiguous_numbers(RecordedHistory& history, bool is_untyped) {
   // Most histories have only plain integers, which cannot be confused with each other.
   std::map<NumberGroup, SpelledNumber> unusual;
-  for_each_number(history, true, [&](NumberGroup group, const SpelledNumber& number) {
+  for_each_number(history, true, [&](const NumberGroup& group, const SpelledNumber& number) {
     unusual.try_emplace(group, number);
   });
   if (unusual.empty()) return;
-  for_each_number(history, false, [&](NumberGroup group, const SpelledNumber& number) {
+  for_each_number(history, false, [&](const NumberGroup& group, const SpelledNumber& number) {
     const auto found = unusual.find(group);
     if (found == unusual.end() || found->second.spelling == number.spelling) return;
     const SpelledNumber& other = found->second;
     const bool is_same = other.canonical == number.canonical;
     const auto either = [&](auto is) { return is(other.spelling) || is(number.spelling); };
-    const bool is_ambiguous = is_same ? is_untyped || either(is_zero_padded)
-                                      : either(is_floating_point) && std::isnormal(group.second);
+    const bool is_ambiguous =
+        is_same ? is_untyped || either(is_zero_padded) : either(is_floating_point);
     if (!is_ambiguous) return;
     const std::vector<Phrase> words{other.spelling, other.line, number.spelling, number.line};
     history.warnings.add(
@@ -158,7 +165,7 @@ void warn_of_ambiguous_numbers(RecordedHistory& history, bool is_untyped) {
                          "are different values, write them as JSON strings.",
                          words)
                 : phrase("{} on line {} and {} on line {} were read as different numbers, although "
-                         "they are equal in floating point.",
+                         "they agree in the 15 digits that floating point keeps.",
                          words));
     unusual.erase(found);
   });

@@ -6,12 +6,12 @@
 #include <string>
 #include <utility>
 
+#include "core/activity/repetition.h"
 #include "core/faults/fault_entries.h"
 #include "core/run/design_info.h"
 #include "core/search/assumption_variations.h"
 #include "core/search/background_activity.h"
 #include "core/search/fault_address.h"
-#include "core/sim/clock_reads.h"
 #include "core/sweep/fault_injection.h"
 
 namespace netsplit {
@@ -128,7 +128,7 @@ std::optional<check::FaultModel> with_only_delays(const std::optional<check::Fau
 
 bool reads_clock(const Session& initial, const SearchControl& control) {
   const std::unique_ptr<Session> run = initial.clone();
-  return finish_run(*run, control) && clock_reads_of(*run).value_or(0) > 0;
+  return finish_run(*run, control) && check::has_read_clock(*run);
 }
 
 bool has_call_with_default_timeout(const Exercised& exercised) {

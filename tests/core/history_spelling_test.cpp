@@ -151,7 +151,9 @@ TEST_CASE("spelling: leading zeros and equal doubles get a warning in a typed no
   CHECK(warnings_of(done("0", "write", "007") + done("1", "read", "nil", "7"))
             .starts_with("007 on line 1 and 7 on line 4 were read as the same number."));
   CHECK(warnings_of(done("0", "write", "0.1") + done("1", "read", "nil", "0.10000000000000001"))
-            .ends_with("different numbers, although they are equal in floating point.\n"));
+            .ends_with("they agree in the 15 digits that floating point keeps.\n"));
+  CHECK(warnings_of(done("0", "write", "0.3") + done("1", "read", "nil", "0.29999999999999999"))
+            .ends_with("that floating point keeps.\n"));
   CHECK(
       warnings_of(done("0", "write", "9007199254740992N") + done("0", "write", "9007199254740993N"))
           .find("floating") == std::string::npos);

@@ -172,7 +172,9 @@ export class App {
 export const scenario = design({ app: App, db: Database.with({ tables: { t: [{ id: 1, n: 0 }] } }),
   user: Client.with({ calls: 2, every: "1ms", call: ({ app }) => app.Add({}) }) });
 export const always = {
-  counted({ parts: { db, user } }) { if (db.row("t", 1).n < user.confirmed.length) return "Lost."; },
+  counted({ parts: { db, user } }) {
+    if (db.row("t", 1).n < user.confirmed.length) return "Lost.";
+  },
 };
 )";
   designer.types(source);
