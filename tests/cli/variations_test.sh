@@ -52,7 +52,7 @@ edited 0 day-old-orders.js 's/charge(n, 5)/charge(n, 5, { idempotencyKey: n })/;
 expect 1 verify trial-end.js --runs 300
 prints "It takes one fault"
 replays charged_once
-edited 0 trial-end.js 's/`${id}-${Math.floor(now \/ DAY)}`/id/'
+edited 0 trial-end.js 's/idempotencyKey: .* }/idempotencyKey: id }/'
 runs=30 edited 0 trial-end.js 's/3 \* DAY/30 * DAY/; s/chargedOnce: .*/paid({ parts: { db } }) { if (db.rows("trials").some((row) => !row.paid)) return "Unpaid."; } };/; s/const always/const eventually/'
 
 # Another workload is amber, unless the user asks for a robust design.
@@ -72,7 +72,7 @@ edited 0 one-buyer.js 's/attempts: 1,/& calls: 1,/' --robust
 omits "a second call"
 edited 0 one-buyer.js 's/tx.get("stock", 1)/tx.get("stock", 1, { forUpdate: true })/' --robust
 prints "Also passed    a second call"
-edited 0 one-buyer.js 's/tx.get("stock", 1)/tx.get("stock", n)/' --robust
+edited 0 one-buyer.js 's/Buy(ctx)/Buy(ctx, from, { n })/; s/tx.get("stock", 1)/tx.get("stock", n)/' --robust
 prints "the script throws with a second call"
 expect 0 verify patient-caller.js --runs 600
 prints "Result: holds as written, but fails with a caller that waits longer"
