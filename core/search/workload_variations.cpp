@@ -132,10 +132,11 @@ bool reads_clock(const Session& initial, const SearchControl& control) {
 }
 
 bool has_call_with_default_timeout(const Exercised& exercised) {
-  for (const auto& [site, call] : exercised.coverage.calls) {
-    if (site.first != 0 && call.timeout_us == default_call_timeout_us) return true;
-  }
-  return false;
+  const auto& calls = exercised.coverage.calls;
+  return std::any_of(calls.begin(), calls.end(), [](const auto& entry) {
+    const auto& [site, call] = entry;
+    return site.first != 0 && call.timeout_us == default_call_timeout_us;
+  });
 }
 
 }  // namespace
