@@ -63,9 +63,7 @@ std::string value_of_cell(std::string cell) {
   std::string edn;
   std::size_t copied = 0;
   for_each_atom(cell, [&](std::string_view atom) {
-    if (atom.front() == ':' || atom.front() == '#' || atom == "nil" || atom == "null" ||
-        atom == "true" || atom == "false" || canonical_number(atom))
-      return;
+    if (atom.find_first_of(":#\"") == 0 || is_named_literal(atom) || canonical_number(atom)) return;
     const auto begin = static_cast<std::size_t>(atom.data() - cell.data());
     edn += cell.substr(copied, begin - copied) + text_of(std::string(atom));
     copied = begin + atom.size();

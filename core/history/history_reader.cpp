@@ -449,7 +449,7 @@ Result<RecordedHistory> read_recorded(std::string text, std::string where) {
                                          "expected a :value key or a column named value");
   }
   check_pairing(history);
-  warn_of_ambiguous_numbers(history, begins->format == Format::csv);
+  warn_of_ambiguous_spellings(history, begins->format == Format::csv);
   const auto unseen = [](const RecordedOperation& one) { return one.begins_unseen; };
   if (std::any_of(history.operations.begin(), history.operations.end(), unseen)) {
     std::stable_sort(history.operations.begin(), history.operations.end(),

@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/spelling.h"
 #include "core/history/history_reader.h"
 
 namespace netsplit::check {
@@ -88,24 +89,77 @@ bool is_plain_integer(std::string_view atom) {
   return !take_digits(atom).empty() && atom.empty();
 }
 
-struct SpelledNumber {
+// The literal that other notations would read in the text: "true" for TRUE, and "16" for 0x10.
+std::optional<std::string> loose_literal(std::string_view text) {
+  constexpr std::size_t literal_size_max = 40;
+  if (text.size() > literal_size_max) return std::nullopt;
+  const std::string word = lower_case(text);
+  if (word == "null" || word == "none") return "nil";
+  if (is_named_literal(word)) return word;
+  if (!word.starts_with("0x")) return canonical_number(text);
+  std::uint64_t number = 0;
+  const char* end = word.data() + word.size();
+  const std::from_chars_result parsed = std::from_chars(word.data() + 2, end, number, 16);
+  if (parsed.ec != std::errc() || parsed.ptr != end) return std::nullopt;
+  return std::to_string(number);
+}
+
+struct SpelledLiteral {
   std::string_view spelling;
   std::string canonical;
+  bool is_text = false;  // a string or a symbol, which only looks like the literal
   std::int64_t line = 0;
 };
 
-// Whether a number is in a key, and its rounded value. Only numbers in one group can be confused.
-using NumberGroup = std::pair<bool, std::string>;
+std::optional<SpelledLiteral> literal_in(std::string_view atom, std::int64_t line) {
+  if (std::optional<std::string> number = canonical_number(atom))
+    return SpelledLiteral{atom, std::move(*number), false, line};
+  const bool is_string = atom.size() >= 2 && atom.front() == '"';
+  std::optional<std::string> loose =
+      loose_literal(is_string ? atom.substr(1, atom.size() - 2) : atom);
+  if (!loose) return std::nullopt;
+  return SpelledLiteral{atom, std::move(*loose), !is_named_literal(atom), line};
+}
 
-void for_each_number(const RecordedHistory& history, bool skips_plain_integers,
-                     const std::function<void(const NumberGroup&, const SpelledNumber&)>& visit) {
+// Empty if a reader is unlikely to confuse the two literals, which have the same rounded value.
+Phrase ambiguity_of(const SpelledLiteral& a, const SpelledLiteral& b, bool is_untyped) {
+  const std::vector<Phrase> words{a.spelling, a.line, b.spelling, b.line};
+  const bool is_same = a.canonical == b.canonical;
+  if (is_same && a.is_text != b.is_text) {
+    return phrase(
+        "{} on line {} and {} on line {} were read as different values. If they are "
+        "the same value, write them alike.",
+        words);
+  }
+  if (a.is_text || b.is_text || is_named_literal(a.canonical) || a.spelling == b.spelling)
+    return {};
+  const auto either = [&](auto is) { return is(a.spelling) || is(b.spelling); };
+  if (is_same && (is_untyped || either(is_zero_padded))) {
+    return phrase(
+        "{} on line {} and {} on line {} were read as the same number. If they are "
+        "different values, write them as JSON strings.",
+        words);
+  }
+  if (is_same || !either(is_floating_point)) return {};
+  return phrase(
+      "{} on line {} and {} on line {} were read as different numbers, although they "
+      "agree in the 15 digits that floating point keeps.",
+      words);
+}
+
+// Whether a literal is in a key, and its rounded value. Only literals in one group can be confused.
+using LiteralGroup = std::pair<bool, std::string>;
+using LiteralVisitor = std::function<void(const LiteralGroup&, const SpelledLiteral&)>;
+
+void for_each_literal(const RecordedHistory& history, bool skips_plain_literals,
+                      const LiteralVisitor& visit) {
   bool is_key = false;
   std::int64_t line = 0;
   const std::function<void(std::string_view)> visit_atom = [&](std::string_view atom) {
-    if (skips_plain_integers && is_plain_integer(atom)) return;
-    std::optional<std::string> canonical = canonical_number(atom);
-    if (!canonical) return;
-    visit({is_key, number_text(atom, true).value_or("")}, {atom, std::move(*canonical), line});
+    if (skips_plain_literals && (is_plain_integer(atom) || is_named_literal(atom))) return;
+    const std::optional<SpelledLiteral> literal = literal_in(atom, line);
+    if (!literal) return;
+    visit({is_key, number_text(literal->canonical, true).value_or(literal->canonical)}, *literal);
   };
   for (const RecordedOperation& operation : history.operations) {
     line = operation.line;
@@ -124,14 +178,22 @@ std::optional<std::string> canonical_number(std::string_view text) {
   return number_text(text, false);
 }
 
+bool is_named_literal(std::string_view text) {
+  return text == "nil" || text == "null" || text == "true" || text == "false";
+}
+
 void for_each_atom(std::string_view value, const std::function<void(std::string_view)>& visit) {
   const auto ends_atom = [](char c) {
     return !is_digit(c) && std::string_view(" \t\r\n,;{}[]()\"").find(c) != std::string_view::npos;
   };
   for (std::size_t at = 0; at < value.size(); ++at) {
     if (value[at] == '"') {
+      const std::size_t begin = at;
       for (++at; at < value.size() && value[at] != '"'; ++at) at += value[at] == '\\' ? 1 : 0;
-      if (at + 1 < value.size() && value[at + 1] == ':') ++at;  // after a key in JSON
+      if (at + 1 < value.size() && value[at + 1] == ':')
+        ++at;  // after a key in JSON
+      else
+        visit(value.substr(begin, at + 1 - begin));
     } else if (value[at] == ';') {
       at = std::min(value.find('\n', at), value.size());
     } else if (!ends_atom(value[at])) {
@@ -143,30 +205,19 @@ void for_each_atom(std::string_view value, const std::function<void(std::string_
   }
 }
 
-void warn_of_ambiguous_numbers(RecordedHistory& history, bool is_untyped) {
-  // Most histories have only plain integers, which cannot be confused with each other.
-  std::map<NumberGroup, SpelledNumber> unusual;
-  for_each_number(history, true, [&](const NumberGroup& group, const SpelledNumber& number) {
-    unusual.try_emplace(group, number);
+void warn_of_ambiguous_spellings(RecordedHistory& history, bool is_untyped) {
+  // Most histories have only plain literals, which cannot be confused with each other.
+  std::map<LiteralGroup, SpelledLiteral> unusual;
+  for_each_literal(history, true, [&](const LiteralGroup& group, const SpelledLiteral& literal) {
+    unusual.try_emplace(group, literal);
   });
   if (unusual.empty()) return;
-  for_each_number(history, false, [&](const NumberGroup& group, const SpelledNumber& number) {
+  for_each_literal(history, false, [&](const LiteralGroup& group, const SpelledLiteral& literal) {
     const auto found = unusual.find(group);
-    if (found == unusual.end() || found->second.spelling == number.spelling) return;
-    const SpelledNumber& other = found->second;
-    const bool is_same = other.canonical == number.canonical;
-    const auto either = [&](auto is) { return is(other.spelling) || is(number.spelling); };
-    const bool is_ambiguous =
-        is_same ? is_untyped || either(is_zero_padded) : either(is_floating_point);
-    if (!is_ambiguous) return;
-    const std::vector<Phrase> words{other.spelling, other.line, number.spelling, number.line};
-    history.warnings.add(
-        is_same ? phrase("{} on line {} and {} on line {} were read as the same number. If they "
-                         "are different values, write them as JSON strings.",
-                         words)
-                : phrase("{} on line {} and {} on line {} were read as different numbers, although "
-                         "they agree in the 15 digits that floating point keeps.",
-                         words));
+    if (found == unusual.end()) return;
+    Phrase warning = ambiguity_of(found->second, literal, is_untyped);
+    if (warning.empty()) return;
+    history.warnings.add(std::move(warning));
     unusual.erase(found);
   });
 }

@@ -132,7 +132,7 @@ TEST_CASE("spelling: the verdict depends on the values, and not on how they are 
 TEST_CASE("spelling: different cells of a table are different values, or a warning names both") {
   const Spellings cells{"7",    "007",   "+7",     "7.0", "7N",     "7M",  "7e0",  "\"7,\"", "7;x",
                         "#a 7", "#_1 7", "\" 7\"", "1.1", "1.10",   "1e5", "1E5",  "10e4",   "0",
-                        "00",   "-0",    "0e12",   "a",   "\"a \"", "A",   "true", "TRUE"};
+                        "00",   "-0",    "0e12",   "a",   "\"a \"", "A",   "true", "FALSE"};
   for (const std::string& written : cells) {
     for (const std::string& read : cells) {
       const std::string text = csv_history(written, read);
@@ -157,6 +157,23 @@ TEST_CASE("spelling: leading zeros and equal doubles get a warning in a typed no
   CHECK(
       warnings_of(done("0", "write", "9007199254740992N") + done("0", "write", "9007199254740993N"))
           .find("floating") == std::string::npos);
+}
+
+TEST_CASE("spelling: a string that spells a literal is another value, and a warning names both") {
+  const std::vector<std::pair<std::string, std::string>> pairs{
+      {"7", R"("7")"},  {"2.5", R"("2.50")"},    {"16", "0x10"},
+      {"true", "TRUE"}, {"false", R"("False")"}, {"[1 7]", R"([1 "007"])"}};
+  for (const auto& [literal, spelled] : pairs) {
+    for (const std::string& text : {done("0", "write", literal) + done("1", "read", "nil", spelled),
+                                    done("0", "write", spelled) + done("1", "read", "nil", literal),
+                                    csv_history(csv_cell(literal), csv_cell(spelled))}) {
+      INFO(text);
+      CHECK(outcome(text) != "valid");
+      CHECK(warnings_of(text).find("were read as different values") != std::string::npos);
+    }
+  }
+  CHECK(warnings_of(done("0", "write", R"("7")") + done("0", "write", R"("07")")).empty());
+  CHECK(warnings_of(done("0", "write", R"({"7": 7})")).empty());
 }
 
 TEST_CASE("spelling: a table's words are strings in a list too, and appended digits stay digits") {
