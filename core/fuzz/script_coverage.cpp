@@ -70,6 +70,7 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
     insert_all(own.outcomes, call.outcomes);
     insert_all(own.routes, call.routes);
     own.timeout_us = std::min(own.timeout_us, call.timeout_us);
+    raise_to(own.uses_default_timeout, call.uses_default_timeout);
   }
   for (const auto& [selector, use] : other.selectors) raise_to(selectors[selector], use);
   for (const auto& [timer, length_us] : other.longest_timers_us)
@@ -109,7 +110,8 @@ void RunProbe::observe(NodeId node, const Observation& observation) {
     just_sent->timeout_us = std::min(just_sent->timeout_us, observation.value);
   } else if (kind == Observed::request_handled || kind == Observed::response_sent) {
     follow({observation.peer, node, observation.number}, kind);
-  } else if (kind >= Observed::late_response && kind <= Observed::call_timed_out) {
+  } else if (kind == Observed::default_timeout_used ||
+             (kind >= Observed::late_response && kind <= Observed::call_timed_out)) {
     follow({node, observation.peer, observation.number}, kind);
   }
 }
@@ -119,7 +121,9 @@ void RunProbe::follow(const CallId& id, Observed stage) {
   if (found == open_.end()) return;
   OpenCall& call = found->second;
   std::set<CallOutcome>& outcomes = call.site->outcomes;
-  if (stage == Observed::request_handled) {
+  if (stage == Observed::default_timeout_used) {
+    call.site->uses_default_timeout = true;
+  } else if (stage == Observed::request_handled) {
     call.was_handled = true;
     if (call.timed_out) outcomes.insert(CallOutcome::took_effect_late);
   } else if (stage == Observed::response_sent) {

@@ -30,6 +30,7 @@ struct ScriptCoverage {
     std::set<CallOutcome> outcomes;
     std::set<std::pair<NodeId, NodeId>> routes;  // each caller with its callee
     Time timeout_us = never_us;                  // the shortest
+    bool uses_default_timeout = false;
   };
 
   std::map<CallSite, Call> calls;

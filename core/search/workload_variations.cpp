@@ -24,7 +24,6 @@ constexpr std::size_t starts_per_round_max = 40;
 constexpr std::size_t distances_max = 48;
 constexpr std::int64_t distance_steps_max = 1'000;
 constexpr Time usual_fault_us = seconds(60);  // stands in for a fault without a bound
-constexpr Time default_call_timeout_us = seconds(3);
 
 std::vector<Input> requests_of(const Setup& setup) {
   std::vector<Input> requests = setup.script;
@@ -135,7 +134,7 @@ bool has_call_with_default_timeout(const Exercised& exercised) {
   const auto& calls = exercised.coverage.calls;
   return std::any_of(calls.begin(), calls.end(), [](const auto& entry) {
     const auto& [site, call] = entry;
-    return site.first != 0 && call.timeout_us == default_call_timeout_us;
+    return site.first != 0 && call.uses_default_timeout;
   });
 }
 

@@ -41,6 +41,7 @@ struct Observation {
     helper_created,
     selected_nothing,
     selected_something,
+    default_timeout_used,  // by the call `number` to `peer`, which has just been sent
     // The script's own code has done something, at the offset `value` of the source.
     call_site_reached,    // without calling a part there
     call_number_read,     // in a simulated run too

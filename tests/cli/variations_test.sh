@@ -78,6 +78,7 @@ expect 0 verify patient-caller.js --runs 600
 prints "Result: holds as written, but fails with a caller that waits longer"
 replays no_lost_like
 runs=600 edited 0 patient-caller.js 's/Like({ user: n })/Like({ user: n }, { timeout: "3s" })/' --robust
+omits "a caller that waits longer"
 
 # An assumption gets one line, and its run on request.
 expect 0 verify login-limit-fixed.js --runs 400 --robust

@@ -29,7 +29,7 @@
   // These are the numbers of Observation::Kind in core/threads/probe.h.
   const observed = {
     sent: 0, handled: 1, responded: 2, late: 3, succeeded: 4, refused: 5, timed_out: 6,
-    awaited: 7, met: 8, created: 9, nothing: 10, something: 11,
+    awaited: 7, met: 8, created: 9, nothing: 10, something: 11, default_timeout: 12,
   };
 
   /** @type {typeof noteSelector} */
@@ -165,8 +165,8 @@
 
   /** @type {(to: any, message: string, fields: any, options?: object) => Promise<any>} */
   const call = (to, message, fields, options) => {
-    const { timeout = network.default_timeout } =
-      checked_options("an awaited call", options, ["timeout"]);
+    const { timeout: stated } = checked_options("an awaited call", options, ["timeout"]);
+    const timeout = stated === undefined ? network.default_timeout : stated;
     if (Array.isArray(to))
       say("an awaited call has one receiver: use Promise.all(nodes.map(…)) to call several");
     // The request is not kept, so a shallow copy is enough.
@@ -179,6 +179,7 @@
     const ticket = { "_#call": number, "_#callee": to, "_#slot": slot, to, request: message };
     native.observeCall(observed.sent, to, number, message);
     ctx.after(timeout, "timeout", timeout_fields(ticket));
+    if (stated === undefined) native.observeCall(observed.default_timeout, to, number);
     return wait_for({ ticket }, true);
   };
 
