@@ -29,8 +29,9 @@ struct CoverageLine {
 struct Gap {
   Phrase label;
   Phrase what;
-  std::string setting;  // the code that would close the gap; may be empty
-  FIELDS(label, what, setting)
+  std::string setting;        // the code that would close the gap; may be empty
+  bool is_idle_code = false;  // code that never ran, or never succeeded
+  FIELDS(label, what, setting, is_idle_code)
 
   CoverageLine line() const { return {label, setting.empty() ? what : what + ": " + setting}; }
 };

@@ -96,6 +96,7 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
   idle.push_back(calls_phrase(report, [](const TriedCall& call) { return call.request.empty(); }));
   add(phrase("Not exercised"), joined(idle, ", "));
   add(phrase("No success"), calls_without(report, CallOutcome::succeeded));
+  for (Gap& gap : lines) gap.is_idle_code = true;
   add(phrase("Never reached"), names_phrase(report.not_reached));
   if (report.verdict() != RunVerdict::as_expected) return lines;
 

@@ -169,7 +169,7 @@ class VerdictPage {
   // Code that never ran, or never succeeded, can make a pass worthless.
   void idle_code() {
     for (const Gap& gap : result_.gaps) {
-      if (gap.label != phrase("Not exercised") && gap.label != phrase("No success")) continue;
+      if (!gap.is_idle_code) continue;
       signed_line(Icon::warning, palette().orange, Type::body, palette().text,
                   translated(gap.label + ": " + gap.what), column_.width());
       column_.skip(8);
