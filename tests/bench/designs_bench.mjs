@@ -144,8 +144,8 @@ function clients() {
   print_goal('both for three faults', proved.filter((faults) => faults >= 3).length >= 2);
 }
 
-// On one thread, the time of a finding is its CPU time. A design that holds as written goes on to
-// look for a proof.
+// On one thread, the time of a finding is its CPU time. If the design holds as written, `verify`
+// then looks for a proof.
 function workloads() {
   const seconds = designs_in('workloads', '.js').map((file) => {
     const { report, seconds: total } = measure(programs[0], ['verify', file, '--threads', '1']);
