@@ -37,6 +37,13 @@ lab.test('the first screen leads to the manual, whose search finds a section', a
   await manual.waitForURL(`${at.url}docs/stuck.html#how-to-model-a-poller`);
 }, { alone: true });
 
+lab.test('a guide leads to the first screen, although the visitor has a saved run', async (at) => {
+  await at.command('open', 'lock-gc-pause');
+  await at.page.goto(`${at.url}docs/designs.html`);
+  await at.page.getByRole('link', { name: "the web app's first screen" }).click();
+  await at.page.waitForFunction(() => window.netsplit?.running && netsplit.mirror().screen === 'home');
+}, { alone: true });
+
 lab.test('the search finds nothing for an unknown word, but accepts partly typed and inflected words', async ({ page, url }) => {
   await page.goto(`${url}docs/`);
   for (const query of ['banana', 'asdf', 'lease asdf', '"banana"']) assert.match(await search_summary(page, query), /^No results/);

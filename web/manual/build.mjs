@@ -25,6 +25,7 @@ function publish(page, link) {
   const file = relative(root, join(root, dirname(page), path));
   const suffix = anchor ? `#${anchor}` : '';
   if (file === essay) return `../essay/${suffix}`;
+  if (file === 'shell.html') return '../#/';  // the web app's first screen, even for a visitor with a saved run
   if (pages.includes(file)) return (page === essay ? '../docs/' : '') + html_name(file) + suffix;
   if (/^scenarios\/(\d|playgrounds\/|challenges\/(break|fix)-).*\.json$/.test(file)) return `../#${basename(file, '.json')}`;
   if (statSync(join(root, file)).isDirectory()) return null;
