@@ -4,6 +4,10 @@
 #include <fstream>
 #include <string>
 
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
+
 #include "core/report/judged_history.h"
 #include "tests/bench/processor_time.h"
 #include "tests/bench/recorded_file.h"
@@ -20,7 +24,12 @@ double peak_mib() {
   }
   return 0;
 }
-void forget_peak() { std::ofstream("/proc/self/clear_refs") << "5"; }
+void forget_peak() {
+#ifdef __GLIBC__
+  malloc_trim(0);  // the memory that earlier benchmarks have freed would count too
+#endif
+  std::ofstream("/proc/self/clear_refs") << "5";
+}
 
 void measure(benchmark::State& state, const std::string& text) {
   double taken_ms = 0;
