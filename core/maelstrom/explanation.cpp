@@ -137,11 +137,13 @@ Anomaly explain_lost(const Journal& journal, const std::vector<LostElement>& los
   Anomaly anomaly;
   anomaly.check = Anomaly::Check::workload;
   anomaly.name = "lost";
-  anomaly.sentence = "The value " + std::to_string(first.element) +
-                     " was lost: " + journal.endpoints[addition.node].name +
-                     (addition.outcome == Outcome::ok ? " acknowledged it " : " was sent it ") +
-                     at_time(addition.invoked_us) + ", but it is missing from the last " +
-                     (names.size() == 1 ? "read" : "reads") + " on " + listed(names) + ".";
+  anomaly.sentence =
+      "The value " + std::to_string(first.element) +
+      " was lost: " + journal.endpoints[addition.node].name +
+      (addition.outcome == Outcome::ok ? " acknowledged it " + at_time(addition.completed_us)
+                                       : " was sent it " + at_time(addition.invoked_us)) +
+      ", but it is missing from the last " + (names.size() == 1 ? "read" : "reads") + " on " +
+      listed(names) + ".";
   anomaly.operations = {first.addition, first.misses.front()};
   trace_element(anomaly, journal, first, lacking);
   if (lost.size() > 1)
