@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <string>
 #include <utility>
 
 #include "core/activity/repetition.h"
 #include "core/faults/fault_entries.h"
 #include "core/run/design_info.h"
+#include "core/scenario/registry.h"
 #include "core/search/assumption_variations.h"
 #include "core/search/background_activity.h"
 #include "core/search/fault_address.h"
@@ -326,6 +328,20 @@ Variation WorkloadVariations::second_call(const std::vector<Time>& distances_us)
   return variation;
 }
 
+// A second call may take another path than the first, as after a cache hit. These are the times
+// that its steps would have if it began together with the first call.
+std::vector<Time> WorkloadVariations::second_call_steps_us() const {
+  const Time distance_us = call_steps_us_.back() - call_steps_us_.front() + margin_us(own_);
+  const std::vector<Setup> cases = second_call({distance_us}).cases;
+  if (cases.empty()) return {};
+  const Result<std::unique_ptr<Session>> twice = make_session(cases.front());
+  if (!twice) return {};
+  std::vector<Time> steps_us =
+      steps_beyond_us(*twice.value(), own_, cases.front().until_us, control_);
+  for (Time& step_us : steps_us) step_us -= distance_us;
+  return steps_us;
+}
+
 Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) const {
   Variation variation{VariationKind::spacing,
                       phrase("calls at other distances"),
@@ -404,6 +420,8 @@ std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) co
     std::vector<Time> with_timers = distances_to_timers_us(exercised);
     with_timers.insert(with_timers.begin(), distances.front());
     with_timers.insert(with_timers.end(), distances.begin() + 1, distances.end());
+    append_spread(aligning_delays_us(call_steps_us_, second_call_steps_us(), margin_us(own_)),
+                  with_timers.size() + distances_max, with_timers);
     variations = {second_call(with_timers), spacing(distances)};
   }
   if (varied_ == Varied::unstated && declared_design(scenario_, initial_)) {

@@ -46,6 +46,7 @@ class WorkloadVariations {
   bool is_long_timer(Time length_us) const;
   std::vector<Time> distances_to_timers_us(const Exercised& exercised) const;
   Variation second_call(const std::vector<Time>& distances_us) const;
+  std::vector<Time> second_call_steps_us() const;
   Variation spacing(const std::vector<Time>& distances_us) const;
   Variation call_after_expiry(const Exercised& exercised) const;
   Variation faults_in_late_code() const;

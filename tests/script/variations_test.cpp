@@ -148,6 +148,18 @@ TEST_CASE("variations: a second call fails if and only if it does so at some dis
   CHECK((races > 0 && races < design_count()));
 }
 
+TEST_CASE("variations: a second call is aligned by its own steps, which the first call lacks") {
+  const std::string handler =
+      "if (this.begun++ === 0) { await ctx.sleep('840ms'); await cache.increment('n', 1); }"
+      "else await cache.set('n', (await cache.get('n') ?? 0) + 1);"
+      "this.done += 1;";
+  const VerifyReport report =
+      verified(parsed(counter_design(handler, "begun = 0;", "attempts: 1,")));
+  const VerifiedProperty* failure = failure_with(report, Variation::Kind::second_call);
+  REQUIRE(failure != nullptr);
+  check_reopens(*failure);
+}
+
 TEST_CASE("variations: a finding follows an edit, until the design states what it had varied") {
   const std::string racy =
       "const n = await cache.get('n') ?? 0;"
