@@ -41,7 +41,7 @@ lab.test('a guide leads to the first screen, although the visitor has a saved ru
   await at.command('open', 'lock-gc-pause');
   await at.page.goto(`${at.url}docs/designs.html`);
   await at.page.getByRole('link', { name: "the web app's first screen" }).click();
-  await at.page.waitForFunction(() => window.netsplit?.running && netsplit.mirror().screen === 'home');
+  await at.page.waitForFunction(() => window.netsplit?.running && window.netsplit.mirror().screen === 'home');
 }, { alone: true });
 
 lab.test('the search finds nothing for an unknown word, but accepts partly typed and inflected words', async ({ page, url }) => {
