@@ -164,10 +164,11 @@ std::set<Time> new_message_times_us(const Session& initial, const SearchControl&
   return new_messages.times_us();
 }
 
-std::vector<Time> steps_beyond_us(const Session& initial, const Setup& background, Time end_us,
+std::vector<Time> steps_beyond_us(const Session& initial, const Setup& setup,
+                                  const Setup& background, Time end_us,
                                   const SearchControl& control) {
   const std::set<Time> idle_us = step_times_us(initial, background, end_us, control);
-  const std::set<Time> own_us = step_times_us(initial, initial.setup(), end_us, control);
+  const std::set<Time> own_us = step_times_us(initial, setup, end_us, control);
   std::vector<Time> steps_us;
   std::set_difference(own_us.begin(), own_us.end(), idle_us.begin(), idle_us.end(),
                       std::back_inserter(steps_us));

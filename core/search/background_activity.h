@@ -30,8 +30,9 @@ BackgroundActivity background_activity(const Session& initial, const Setup& setu
 // When the run of `initial` sends each kind of message for the first time, if it has no end.
 std::set<Time> new_message_times_us(const Session& initial, const SearchControl& control);
 
-// The times of the first steps that the run of `initial` has, and that of `background` lacks.
-std::vector<Time> steps_beyond_us(const Session& initial, const Setup& background, Time end_us,
+// The times of the first steps that the run of `setup` has, and that of `background` lacks.
+std::vector<Time> steps_beyond_us(const Session& initial, const Setup& setup,
+                                  const Setup& background, Time end_us,
                                   const SearchControl& control);
 
 // Whether nothing happens without a request, not even after a restart of every node.

@@ -9,7 +9,6 @@
 
 #include "core/activity/repetition.h"
 #include "core/faults/fault_entries.h"
-#include "core/run/design_info.h"
 #include "core/scenario/registry.h"
 #include "core/search/assumption_variations.h"
 #include "core/search/background_activity.h"
@@ -156,7 +155,7 @@ WorkloadVariations::WorkloadVariations(const Scenario& scenario, Varied varied,
   const Time first_us = requests_of(own_).front().at_us;
   const Setup idle = without_requests_to(own_, clients_where([](const Client&) { return true; }));
   call_steps_us_ = steps_beyond_us(
-      initial, idle, std::max(own_.until_us, first_us + longest_fault_of(scenario)), control);
+      initial, own_, idle, std::max(own_.until_us, first_us + longest_fault_of(scenario)), control);
   if (call_steps_us_.empty() || call_steps_us_.front() > first_us)
     call_steps_us_.insert(call_steps_us_.begin(), first_us);
 }
@@ -261,6 +260,10 @@ std::vector<Variation> WorkloadVariations::start_times() const {
   return variations;
 }
 
+Time WorkloadVariations::distance_without_overlap_us() const {
+  return call_steps_us_.back() - call_steps_us_.front() + margin_us(own_);
+}
+
 // An overlap comes first. The next calls follow at once, after any fault, and after each expiry.
 std::vector<Time> WorkloadVariations::distances_us(const Exercised& exercised) const {
   const Time margin = margin_us(own_);
@@ -268,7 +271,7 @@ std::vector<Time> WorkloadVariations::distances_us(const Exercised& exercised) c
   for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
     if (length_us < longest_fault_of(scenario_)) timers_us.insert(length_us + length_us / 10);
   }
-  std::vector<Time> distances{margin, call_steps_us_.back() - call_steps_us_.front() + margin,
+  std::vector<Time> distances{margin, distance_without_overlap_us(),
                               longest_fault_of(scenario_) + margin};
   if (varied_ == Varied::requests) {
     const Time round_trip_us = 2 * check::slowest_link_us(own_);
@@ -302,10 +305,8 @@ std::vector<Time> WorkloadVariations::distances_to_timers_us(const Exercised& ex
   return distances;
 }
 
-Variation WorkloadVariations::second_call(const std::vector<Time>& distances_us) const {
-  Variation variation{VariationKind::second_call, phrase("a second call"),
-                      "Client.with({ calls: 2 })", Consequence::workload};
-  variation.statement = "Client.with({ calls: 1 })";
+// One request for each kind of client that may call again. It has the time of the first call.
+std::vector<Input> WorkloadVariations::second_requests() const {
   // The clients of a group are alike, and number their calls together.
   std::map<std::int32_t, std::pair<Input, std::int64_t>> by_role;
   const std::set<NodeId> clients = clients_where([](const Client& one) { return one.may_repeat; });
@@ -313,33 +314,56 @@ Variation WorkloadVariations::second_call(const std::vector<Time>& distances_us)
     if (!clients.contains(client_of(request))) continue;
     ++by_role.try_emplace(initial_.node_role(client_of(request)), request, 0).first->second.second;
   }
+  std::vector<Input> requests;
+  for (const auto& [role, calls] : by_role)
+    requests.emplace_back(calls.first).arguments.front().second = std::to_string(calls.second + 1);
+  return requests;
+}
+
+const DesignInfo::Part& WorkloadVariations::caller_of(const Input& request) const {
+  return *initial_.protocol().design->part_of(initial_.node_role(client_of(request)));
+}
+
+// A stated interval between the calls takes precedence over `distance_us`.
+Setup WorkloadVariations::with_second_call(Input request, Time distance_us) const {
+  const DesignInfo::Part& caller = caller_of(request);
+  const Time delay_us = leaves_unstated(caller, "every") ? distance_us : caller.call_interval_us;
+  request.at_us += delay_us;
+  Setup setup = own_;
+  setup.until_us += delay_us;
+  check::insert_by_time(setup.script, std::move(request));
+  return setup;
+}
+
+Variation WorkloadVariations::second_call(const std::vector<Time>& distances_us) const {
+  Variation variation{VariationKind::second_call, phrase("a second call"),
+                      "Client.with({ calls: 2 })", Consequence::workload};
+  variation.statement = "Client.with({ calls: 1 })";
+  const std::vector<Input> requests = second_requests();
   for (const Time distance_us : distances_us) {
-    for (const auto& [role, calls] : by_role) {
-      Input second = calls.first;
-      const DesignInfo::Part& part = *initial_.protocol().design->part_of(role);
-      second.at_us += leaves_unstated(part, "every") ? distance_us : part.call_interval_us;
-      second.arguments.front().second = std::to_string(calls.second + 1);
-      Setup setup = own_;
-      setup.until_us += second.at_us - calls.first.at_us;
-      check::insert_by_time(setup.script, std::move(second));
-      add_case(variation, std::move(setup), own_);
-    }
+    for (const Input& request : requests)
+      add_case(variation, with_second_call(request, distance_us), own_);
   }
   return variation;
 }
 
-// A second call may take another path than the first, as after a cache hit. These are the times
-// that its steps would have if it began together with the first call.
-std::vector<Time> WorkloadVariations::second_call_steps_us() const {
-  const Time distance_us = call_steps_us_.back() - call_steps_us_.front() + margin_us(own_);
-  const std::vector<Setup> cases = second_call({distance_us}).cases;
-  if (cases.empty()) return {};
-  const Result<std::unique_ptr<Session>> twice = make_session(cases.front());
-  if (!twice) return {};
-  std::vector<Time> steps_us =
-      steps_beyond_us(*twice.value(), own_, cases.front().until_us, control_);
-  for (Time& step_us : steps_us) step_us -= distance_us;
-  return steps_us;
+// A second call may take another path than the first, as after a cache hit. So each kind of client
+// also gets the distances that align the steps of its own second call.
+Variation WorkloadVariations::aligned_second_call(const std::vector<Time>& distances_us) const {
+  Variation variation = second_call(distances_us);
+  const Time apart_us = distance_without_overlap_us();
+  for (const Input& request : second_requests()) {
+    if (!leaves_unstated(caller_of(request), "every")) continue;
+    const Setup twice = with_second_call(request, apart_us);
+    std::vector<Time> steps_us = steps_beyond_us(initial_, twice, own_, twice.until_us, control_);
+    for (Time& step_us : steps_us) step_us -= apart_us;
+    std::vector<Time> all_us = distances_us;
+    append_spread(aligning_delays_us(call_steps_us_, steps_us, margin_us(own_)),
+                  all_us.size() + distances_max, all_us);
+    for (const Time distance_us : all_us)
+      add_case(variation, with_second_call(request, distance_us), own_);
+  }
+  return variation;
 }
 
 Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) const {
@@ -420,9 +444,7 @@ std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) co
     std::vector<Time> with_timers = distances_to_timers_us(exercised);
     with_timers.insert(with_timers.begin(), distances.front());
     with_timers.insert(with_timers.end(), distances.begin() + 1, distances.end());
-    append_spread(aligning_delays_us(call_steps_us_, second_call_steps_us(), margin_us(own_)),
-                  with_timers.size() + distances_max, with_timers);
-    variations = {second_call(with_timers), spacing(distances)};
+    variations = {aligned_second_call(with_timers), spacing(distances)};
   }
   if (varied_ == Varied::unstated && declared_design(scenario_, initial_)) {
     if (!activity_.goes_idle) {

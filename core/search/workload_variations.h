@@ -8,6 +8,7 @@
 
 #include "core/activity/activity.h"
 #include "core/explorer/search_control.h"
+#include "core/run/design_info.h"
 #include "core/search/variation.h"
 #include "core/search/verify_gaps.h"
 
@@ -41,12 +42,16 @@ class WorkloadVariations {
   void find_clients();
   std::set<NodeId> clients_where(bool (*test)(const Client&)) const;
   Variation start_time(const std::set<NodeId>& moved, Time delay_max_us) const;
+  Time distance_without_overlap_us() const;
   std::vector<Time> distances_us(const Exercised& exercised) const;
   bool is_service(NodeId node) const;
   bool is_long_timer(Time length_us) const;
   std::vector<Time> distances_to_timers_us(const Exercised& exercised) const;
+  std::vector<Input> second_requests() const;
+  const DesignInfo::Part& caller_of(const Input& request) const;
+  Setup with_second_call(Input request, Time distance_us) const;
   Variation second_call(const std::vector<Time>& distances_us) const;
-  std::vector<Time> second_call_steps_us() const;
+  Variation aligned_second_call(const std::vector<Time>& distances_us) const;
   Variation spacing(const std::vector<Time>& distances_us) const;
   Variation call_after_expiry(const Exercised& exercised) const;
   Variation faults_in_late_code() const;

@@ -45,15 +45,16 @@ std::string increment(Rng& rng, bool is_atomic) {
   return before + change + "this.done += 1;";
 }
 
-// `client` and `task` are options of the client and members of the service.
+// `client` and `task` are options of the client and members of the service. `other_parts` are
+// declared before the client.
 std::string counter_design(const std::string& handler, const std::string& task,
-                           const std::string& client) {
+                           const std::string& client, const std::string& other_parts = "") {
   return "import { Cache, Client, design } from 'netsplit/parts';\n"
          "export class App { done = 0; async Add(ctx) { const { cache } = ctx.parts;" +
          handler + "}" + task +
          "}\n"
-         "export const scenario = design({ app: App, cache: Cache, user: Client.with({" +
-         client +
+         "export const scenario = design({ app: App, cache: Cache," +
+         other_parts + " user: Client.with({" + client +
          " call: ({ app }) => app.Add({}) }) }, { faultModel: {} });\n"
          "export const always = { counted({ parts: { app, cache } }) {"
          " if (app.done > (cache.value('n') ?? 0)) return 'An update is lost.'; } };";
@@ -155,6 +156,19 @@ TEST_CASE("variations: a second call is aligned by its own steps, which the firs
       "this.done += 1;";
   const VerifyReport report =
       verified(parsed(counter_design(handler, "begun = 0;", "attempts: 1,")));
+  const VerifiedProperty* failure = failure_with(report, Variation::Kind::second_call);
+  REQUIRE(failure != nullptr);
+  check_reopens(*failure);
+}
+
+TEST_CASE("variations: the second call of each kind of client is aligned by its own steps") {
+  const std::string handler =
+      "if (this.begun++ === 0) { await ctx.sleep('640ms'); await cache.increment('n', 1); }"
+      "else { await ctx.sleep('170ms'); await cache.set('n', (await cache.get('n') ?? 0) + 1); }"
+      "this.done += 1;";
+  const std::string probe = "probe: Client.with({ attempts: 1, call: ({ app }) => app.Ping({}) }),";
+  const VerifyReport report =
+      verified(parsed(counter_design(handler, "begun = 0; Ping() {}", "attempts: 1,", probe)));
   const VerifiedProperty* failure = failure_with(report, Variation::Kind::second_call);
   REQUIRE(failure != nullptr);
   check_reopens(*failure);
