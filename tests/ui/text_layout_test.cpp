@@ -7,12 +7,14 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/library/course.h"
 #include "core/library/library.h"
 #include "tests/ui/drawn_text.h"
 #include "tests/ui/harness.h"
+#include "tests/ui/playground_play.h"
 
 namespace netsplit::ui::text_layout_test {
 namespace {
@@ -175,6 +177,21 @@ TEST_CASE("text layout: the first screen and the playgrounds on a laptop") {
 TEST_CASE("text layout: the first screen and the playgrounds on a phone") {
   Harness window(390, 844, false, false, {}, true);
   check_playgrounds(window);
+}
+
+TEST_CASE("text layout: the buttons of a visitor who returns for the last goal") {
+  using namespace playground_play;
+  for (const auto& [width, height] : {std::pair{1366.f, 768.f}, {390.f, 844.f}}) {
+    Harness window(width, height, false, false, {}, width < 400);
+    break_with_first_suggestion(window, "play-fencing");
+    replay_until_verdict(window);
+    REQUIRE(met_count(window) == 2);
+    break_with_first_suggestion(window, "play-fencing");
+    REQUIRE(next_label(window).starts_with("Switch on"));
+    window.frames(4, 0.25);
+    check_frame("at a width of " + std::to_string(width));
+    replay_until_verdict(window);
+  }
 }
 
 TEST_CASE("text layout: every figure of a playground, through its main button's moves") {

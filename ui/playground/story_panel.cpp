@@ -93,26 +93,39 @@ std::string draw_lesson_link(Workspace& workspace, Column& column) {
   return button(workspace.controls, "status.lesson", row, look) ? "learn:" + lesson->id : "";
 }
 
-// The second button shrinks to its icon if the main button needs the room.
-std::string draw_status_buttons(Controls& controls, const std::vector<StageAction>& buttons,
-                                const Rect& row) {
-  if (buttons.empty()) return {};
-  ButtonLook first{.label = buttons.front().label, .loud = buttons.front().on};
-  ButtonLook second{.label = buttons.back().label};
-  if (button_width(first) + px(6) + button_width(second) > row.w) {
-    const std::string& name = buttons.back().name;
-    const Icon icon = name == "status.heal" ? Icon::link : Icon::compare;
-    second = {.icon = name == "status.continue" ? Icon::play : icon, .tip = buttons.back().label};
+struct StatusButton {
+  const StageAction* action;
+  ButtonLook look;
+  Rect rect;  // relative to the first row
+};
+
+// The second button shrinks to its icon if the main button needs the room, and moves to a second
+// row if the main label would still be cut short. Requires: at most two actions.
+std::vector<StatusButton> lay_out_buttons(const std::vector<StageAction>& actions, float width,
+                                          float row_height) {
+  if (actions.empty()) return {};
+  const StageAction& first = actions.front();
+  StatusButton main{&first, {.label = first.label, .loud = first.on}, {0, 0, width, row_height}};
+  std::vector<StatusButton> buttons;
+  if (actions.size() > 1) {
+    const StageAction& second = actions.back();
+    ButtonLook look{.label = second.label};
+    if (button_width(main.look) + px(6) + button_width(look) > width) {
+      const Icon icon = second.name == "status.heal" ? Icon::link : Icon::compare;
+      look = {.icon = second.name == "status.continue" ? Icon::play : icon, .tip = second.label};
+    }
+    const float aside = std::max(row_height, button_width(look));
+    const float rest = width - aside - px(6);
+    if (draw::text_width(first.on ? Type::strong : Type::small, first.label) + px(8) > rest) {
+      buttons = {{&second, {.label = second.label}, {0, row_height + px(6), width, row_height}}};
+    } else {
+      buttons = {{&second, look, {width - aside, 0, aside, row_height}}};
+      main.rect.w = rest;
+    }
   }
-  const float aside = std::max(row.h, button_width(second));
-  const Rect main{row.x, row.y, buttons.size() > 1 ? row.w - aside - px(6) : row.w, row.h};
-  if (button_width(first) > main.w) first.type = Type::small;
-  std::string command;
-  if (button(controls, buttons.front().name, main, first)) command = buttons.front().command;
-  if (buttons.size() > 1 &&
-      button(controls, buttons.back().name, {row.right() - aside, row.y, aside, row.h}, second))
-    command = buttons.back().command;
-  return command;
+  if (button_width(main.look) > main.rect.w) main.look.type = Type::small;
+  buttons.insert(buttons.begin(), main);
+  return buttons;
 }
 
 // On a large screen the card has a fixed height, so that the controls below it stay in place. A
@@ -121,14 +134,16 @@ std::string draw_status(Workspace& workspace, const PanelText& text, Column& col
   const Palette& p = palette();
   const StoryStatus& status = text.status;
   const float height_min = compact ? 0 : px(146);
-  std::vector<StageAction> buttons;
+  std::vector<StageAction> actions;
   if (text.main && (compact || !is_suggestion(text.main)))
-    buttons.emplace_back(*text.main).on = true;
-  buttons.insert(buttons.end(), text.others.begin(), text.others.end());
-  if (buttons.size() > 2) buttons.resize(2);
+    actions.emplace_back(*text.main).on = true;
+  actions.insert(actions.end(), text.others.begin(), text.others.end());
+  if (actions.size() > 2) actions.resize(2);
   const float padding = px(status_padding_css);
   const float width = column.width() - 2 * padding;
-  const float button_height = control_row_height(workspace);
+  const std::vector<StatusButton> buttons =
+      lay_out_buttons(actions, width, control_row_height(workspace));
+  const float buttons_height = buttons.empty() ? 0 : buttons.back().rect.bottom();
   const ImU32 ink = cells::ink(status.tone, p.text);
   const auto write = [&](Surface surface, float x, float top) {
     float y = top + draw::paragraph(surface, x + px(20), top, width - px(20), Type::strong, ink,
@@ -142,7 +157,7 @@ std::string draw_status(Workspace& workspace, const PanelText& text, Column& col
     return y - top;
   };
   const float height =
-      write(nullptr, 0, 0) + 2 * padding + (buttons.empty() ? 0 : button_height + px(8));
+      write(nullptr, 0, 0) + 2 * padding + (buttons.empty() ? 0 : buttons_height + px(8));
   Rect card = column.take(std::max(height, height_min));
   card.h = height;
   const Surface surface = ImGui::GetWindowDrawList();
@@ -157,9 +172,13 @@ std::string draw_status(Workspace& workspace, const PanelText& text, Column& col
   workspace.controls.add_text(OutlineRole::text,
                               status.headline + ". " + status.sentence + " " + status.price);
   column.skip(8);
-  return draw_status_buttons(
-      workspace.controls, buttons,
-      {card.x + padding, card.bottom() - padding - button_height, width, button_height});
+  std::string command;
+  for (const StatusButton& one : buttons) {
+    const Rect rect{card.x + padding + one.rect.x,
+                    card.bottom() - padding - buttons_height + one.rect.y, one.rect.w, one.rect.h};
+    if (button(workspace.controls, one.action->name, rect, one.look)) command = one.action->command;
+  }
+  return command;
 }
 
 std::string draw_suggestions(Workspace& workspace, const PanelText& text, Column& column,
