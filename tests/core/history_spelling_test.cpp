@@ -159,7 +159,8 @@ TEST_CASE("spelling: leading zeros and equal doubles get a warning in a typed no
           .find("floating") == std::string::npos);
 }
 
-TEST_CASE("spelling: a string that spells a literal is another value, and a warning names both") {
+TEST_CASE(
+    "spelling: a string that spells a literal is another value, and a warning names both lines") {
   const std::vector<std::pair<std::string, std::string>> pairs{
       {"7", R"("7")"},  {"2.5", R"("2.50")"},    {"16", "0x10"},
       {"true", "TRUE"}, {"false", R"("False")"}, {"[1 7]", R"([1 "007"])"}};
@@ -169,7 +170,9 @@ TEST_CASE("spelling: a string that spells a literal is another value, and a warn
                                     csv_history(csv_cell(literal), csv_cell(spelled))}) {
       INFO(text);
       CHECK(outcome(text) != "valid");
-      CHECK(warnings_of(text).find("were read as different values") != std::string::npos);
+      const std::string warning = warnings_of(text);
+      CHECK(warning.find("were read as different values") != std::string::npos);
+      CHECK(warning.find(" on line ") < warning.rfind(" on line "));
     }
   }
   CHECK(warnings_of(done("0", "write", R"("7")") + done("0", "write", R"("07")")).empty());
