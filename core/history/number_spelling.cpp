@@ -1,6 +1,7 @@
 #include "core/history/number_spelling.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cstdint>
 #include <map>
@@ -8,6 +9,7 @@
 
 #include "core/base/spelling.h"
 #include "core/history/history_reader.h"
+#include "core/history/workload.h"
 
 namespace netsplit::check {
 namespace {
@@ -151,24 +153,48 @@ Phrase ambiguity_of(const SpelledLiteral& a, const SpelledLiteral& b, bool is_un
 using LiteralGroup = std::pair<bool, std::string>;
 using LiteralVisitor = std::function<void(const LiteralGroup&, const SpelledLiteral&)>;
 
+// The keys of transactions and logs are inside the value: [[:append KEY 7] [:poll {KEY [[0 7]]}]].
+// Requires: `atom` is a view into `value`, and `previous` is the atom before it or empty.
+bool is_key_of_micro_operation(std::string_view value, std::string_view previous,
+                               std::string_view atom) {
+  constexpr std::array<std::string_view, 6> functions{"r", "w", "append", "read", "write", "send"};
+  if (!take_prefix(previous, ':') && take_prefix(previous, '"') && !previous.empty())
+    previous.remove_suffix(1);
+  if (std::find(functions.begin(), functions.end(), previous) != functions.end()) return true;
+  const auto end = static_cast<std::size_t>(atom.data() - value.data()) + atom.size();
+  return value.substr(end).starts_with(" [");
+}
+
 void for_each_literal(const RecordedHistory& history, bool skips_plain_literals,
                       const LiteralVisitor& visit) {
-  bool is_key = false;
+  std::string_view value;
+  std::string_view previous_atom;
+  bool has_only_keys = false;
   std::int64_t line = 0;
+  std::optional<bool> has_key_value_pairs;  // determined only when needed, as it reads all values
   const std::function<void(std::string_view)> visit_atom = [&](std::string_view atom) {
+    const std::string_view previous = std::exchange(previous_atom, atom);
     if (skips_plain_literals && (is_plain_integer(atom) || is_named_literal(atom))) return;
     const std::optional<SpelledLiteral> literal = literal_in(atom, line);
     if (!literal) return;
+    if (!has_key_value_pairs) has_key_value_pairs = values_name_keys(history);
+    const bool is_key = has_only_keys || (*has_key_value_pairs && previous.empty()) ||
+                        is_key_of_micro_operation(value, previous, atom);
     visit({is_key, number_text(literal->canonical, true).value_or(literal->canonical)}, *literal);
   };
+  const auto visit_span = [&](Span span, bool holds_keys, std::int64_t span_line) {
+    value = history.text_of(span);
+    previous_atom = {};
+    has_only_keys = holds_keys;
+    line = span_line;
+    for_each_atom(value, visit_atom);
+  };
   for (const RecordedOperation& operation : history.operations) {
-    line = operation.line;
-    is_key = true;
-    for_each_atom(history.text_of(operation.key), visit_atom);
-    is_key = false;
-    for_each_atom(history.text_of(operation.asked), visit_atom);
-    line = operation.answer_line;
-    for_each_atom(history.text_of(operation.answered), visit_atom);
+    const std::string& function = history.function_of(operation);
+    const bool lists_keys = function == "assign" || function == "subscribe";
+    visit_span(operation.key, true, operation.line);
+    visit_span(operation.asked, lists_keys, operation.line);
+    visit_span(operation.answered, lists_keys, operation.answer_line);
   }
 }
 

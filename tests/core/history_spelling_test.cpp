@@ -179,6 +179,26 @@ TEST_CASE(
   CHECK(warnings_of(done("0", "write", R"({"7": 7})")).empty());
 }
 
+TEST_CASE("spelling: a key is compared with keys and a value with values, wherever the key is") {
+  std::vector<std::pair<Step, Step>> all = workloads();
+  all.push_back({{"send", R"([["send",K,A]])", R"([["send",K,[0,A]]])"},
+                 {"send", R"([["send",K,8]])", R"([["send",K,[1,8]]])"}});
+  const std::string quoted = R"("7")";
+  for (const std::pair<Step, Step>& steps : all) {
+    const std::string text = Case{steps, {quoted}, {"7"}, {"7"}}.text(nullptr);
+    INFO(text);
+    CHECK(warnings_of(text) == "");
+    const std::string other_key = Case{steps, {"7"}, {"7"}, {"7"}}.text(nullptr);
+    if (other_key != text) CHECK(warnings_of(text + other_key).find(quoted) != std::string::npos);
+    const std::string other_value = Case{steps, {"9"}, {"7"}, {quoted}}.text(nullptr);
+    if (steps.second.function != "send")
+      CHECK(warnings_of(other_value).find(quoted) != std::string::npos);
+  }
+  CHECK(warnings_of(done("0", "send", R"([[:send "0" 0]])", R"([[:send "0" [0 0]]])") +
+                    done("0", "assign", R"(["0"])") +
+                    done("0", "poll", "[[:poll]]", R"([[:poll {"0" [[0 0]]}]])")) == "");
+}
+
 TEST_CASE("spelling: a table's words are strings in a list too, and appended digits stay digits") {
   CHECK(outcome(csv_history("a", "a") + "1,invoke,cas,[a b]\n1,ok,cas,[a b]\n") == "valid");
   CHECK(outcome("process,type,f,value\n0,invoke,append,0\n0,ok,append,0\n0,invoke,append,5\n"
