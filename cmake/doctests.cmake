@@ -61,6 +61,7 @@ if(NETSPLIT_SANITIZE AND NOT "$ENV{NETSPLIT_REPETITIONS}")
 |sweep|sweep_driver|undecided_sweep|varied_script)\
 |script/(challenge_library|challenge_rules|coverage|experiments|finding_replay|fuzzer|lesson_rules|other_schedules\
 |search_control|twins))_test$")
+  string(APPEND skipped_cases ",variations: *if and only if*,proof audit: *generated design*")
 endif()
 if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
   string(APPEND skipped_files "|^script/sandbox_test$")
