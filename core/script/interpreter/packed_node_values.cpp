@@ -1,6 +1,7 @@
 // Packs the order of collections and the identity of objects, for a script that runs with the
 // semantics of Node.js. core/base/call_fields.h describes the encoding.
 #include "core/base/call_fields.h"
+#include "core/base/encode.h"
 #include "core/script/interpreter/packed_values.h"
 
 namespace netsplit::script {
