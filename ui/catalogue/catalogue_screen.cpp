@@ -219,7 +219,7 @@ void CatalogueScreen::draw(Workspace& workspace, const Rect& window) {
   workspace.places.form = has_sidebar ? Form::wide : Form::narrow;
   workspace.places.canvas = window;
   const Rect bar{window.x, window.y, window.w, top_bar_height()};
-  std::string command = top_bar(workspace, bar, {.title = t("Catalogue")});
+  std::string command = top_bar(workspace, bar, {.title = std::string(t("Catalogue"))});
 
   const float margin = std::max(0.f, std::round((window.w - px(1400)) / 2));
   const Rect sidebar{window.x, bar.bottom(), has_sidebar ? margin + px(248) : 0, window.h - bar.h};

@@ -339,7 +339,7 @@ void ChallengeScreen::draw(Workspace& workspace, const Rect& window) {
   take(top_bar(workspace, at.header,
                {.section = t("Challenges"),
                 .section_command = "start:challenges",
-                .title = translated(play_.reference, play_.reference.title),
+                .title = std::string(translated(play_.reference, play_.reference.title)),
                 .detail = page.position,
                 .offers_lab = true}));
   // A drag can choose several moves, and each move changes which others are possible.

@@ -372,7 +372,7 @@ TopBar LabScreen::location(const Workspace& workspace) const {
   const std::string_view title = translated(workspace.scenario, workspace.scenario.title);
   const std::string_view protocol = translated(workspace.session().protocol().title);
   return {.section = t("Catalogue"),
-          .title = title.empty() ? protocol : title,
+          .title = std::string(title.empty() ? protocol : title),
           .detail = std::string(t("Lab"))};
 }
 
@@ -395,8 +395,6 @@ void LabScreen::draw(Workspace& workspace, const Rect& window) {
     embedded_frame(workspace, panels_);
   } else {
     TopBar bar = location(workspace);
-    const std::string title(bar.title);  // the seed's field may replace the run
-    bar.title = title;
     bar.own_controls = [&](const Rect& room) { return own_controls(workspace, room); };
     command = top_bar(workspace, workspace.places.top, bar);
     if (workspace.places.form == Form::narrow)

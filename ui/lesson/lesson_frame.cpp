@@ -57,7 +57,7 @@ std::string draw_lesson_top_bar(Workspace& workspace, const LessonPlaces& at) {
   return top_bar(workspace, at.header,
                  {.section = is_in_course ? t("Course") : t("Catalogue"),
                   .section_command = is_in_course ? "start:course" : "library",
-                  .title = translated(workspace.scenario, workspace.scenario.title),
+                  .title = std::string(translated(workspace.scenario, workspace.scenario.title)),
                   .detail = position,
                   .offers_lab = true});
 }

@@ -13,7 +13,7 @@ struct TopBar {
   // The part of the catalogue that lists what is open, and the command that opens it.
   std::string_view section = {};
   std::string_view section_command = "library";
-  std::string_view title = {};
+  std::string title = {};   // a copy, because a control may replace the scenario during the frame
   std::string detail = {};  // such as "Lesson 3 of 20"; it is omitted where there is no room
   bool offers_lab = false;
   // Draws the screen's own controls at the right end of `room`. Returns where they begin.

@@ -148,7 +148,7 @@ void draw_story_figure(Workspace& workspace, const Story& story, StoryStage& sta
   end_region();
   for (Input& input : stage.draw(workspace, story, at.stage)) workspace.apply(std::move(input));
   (void)top_bar(workspace, at.head,
-                {.title = translated(workspace.scenario, workspace.scenario.title)});
+                {.title = std::string(translated(workspace.scenario, workspace.scenario.title))});
   if (!command.empty()) workspace.command(command, {});
 }
 
