@@ -62,21 +62,22 @@ function(netsplit_core_part name)
   target_sources(netsplit_core PRIVATE $<TARGET_OBJECTS:netsplit_${name}>)
 endfunction()
 
-netsplit_sources(engine_sources core/base core/trace core/run core/faults core/sim)
-netsplit_sources(search_sources RECURSE core/activity core/explain core/explorer core/check core/sweep core/fuzz core/linearizability)
-netsplit_sources(history_sources core/history core/transactions core/workloads)
-netsplit_sources(format_sources core/scenario core/library core/challenge core/search core/report core/jobs)
+netsplit_sources(engine_sources core/base core/run/trace core/run core/run/faults core/sim)
+netsplit_sources(search_sources RECURSE core/sim/activity core/explain core/search/explorer core/search/check core/search/sweep core/search/fuzz core/history/linearizability)
+netsplit_sources(history_sources core/history core/history/transactions core/history/workloads)
+netsplit_sources(format_sources RECURSE core/scenario core/library core/verify core/jobs)
+netsplit_sources(report_sources core/report)
 netsplit_embed_scenarios(embedded_scenarios)
 netsplit_instantiate_protocols(protocol_sources)
 netsplit_core_part(protocols ${protocol_sources})
 netsplit_core_part(engine ${engine_sources})
 netsplit_core_part(search ${search_sources})
 netsplit_core_part(history ${history_sources})
-netsplit_core_part(probe core/threads/probe.cpp)  # it starts no thread, and the page needs it too
-netsplit_core_part(formats ${format_sources} ${embedded_scenarios})
+netsplit_core_part(probe core/search/threads/probe.cpp)  # it starts no thread, and the page needs it too
+netsplit_core_part(formats ${format_sources} ${report_sources} ${embedded_scenarios})
 netsplit_runs_seldom(netsplit_formats)
 netsplit_optimise_lightly(netsplit_formats)
-netsplit_sources(recording_sources core/recording)
+netsplit_sources(recording_sources core/programs/recording)
 netsplit_core_part(recording ${recording_sources})
 netsplit_runs_seldom(netsplit_recording)
 netsplit_large_sources(netsplit_protocols 6)
@@ -101,7 +102,7 @@ endif()
 
 # --- The operating system. The page does not link it. -------------------------------------------------------------
 if(WIN32)
-  add_library(netsplit_platform STATIC core/platform/files.cpp core/platform/watched_files.cpp core/platform/windows.cpp)
+  add_library(netsplit_platform STATIC core/base/platform/files.cpp core/base/platform/watched_files.cpp core/base/platform/windows.cpp)
   target_link_options(netsplit_platform INTERFACE -Wl,--wrap=_ZNKSt7codecvtIwciE5do_inERiPKcS3_RS3_PwS5_RS5_)  # see windows.cpp
   enable_language(RC)
   set(windows_resources ${NETSPLIT_GENERATED}/netsplit.rc)
@@ -109,7 +110,7 @@ if(WIN32)
   set_source_files_properties(${windows_resources} PROPERTIES OBJECT_DEPENDS
     "${PROJECT_SOURCE_DIR}/packaging/windows/netsplit.manifest;${PROJECT_SOURCE_DIR}/packaging/windows/netsplit.ico")
 else()
-  add_library(netsplit_platform STATIC core/platform/files.cpp core/platform/watched_files.cpp core/platform/posix.cpp)
+  add_library(netsplit_platform STATIC core/base/platform/files.cpp core/base/platform/watched_files.cpp core/base/platform/posix.cpp)
 endif()
 target_link_libraries(netsplit_platform PUBLIC netsplit_core)
 netsplit_runs_seldom(netsplit_platform)
@@ -119,7 +120,7 @@ if(NOT EMSCRIPTEN)
 endif()
 
 # --- Threads. WebAssembly can start none, so there the calling thread does all the work. ---------------------------
-netsplit_sources(thread_sources core/threads)
+netsplit_sources(thread_sources core/search/threads)
 list(FILTER thread_sources EXCLUDE REGEX "/probe\\.cpp$")
 add_library(netsplit_threads STATIC ${thread_sources})
 target_link_libraries(netsplit_threads PUBLIC netsplit_platform)
@@ -155,26 +156,26 @@ if(NOT EMSCRIPTEN)
 endif()
 
 # --- Pictures of a run, for window and command line: no window, no graphics card. --------------------------------
-netsplit_sources(picture_sources core/picture)
+netsplit_sources(picture_sources core/report/picture)
 netsplit_embed_fonts(embedded_fonts)
 add_library(netsplit_picture STATIC ${picture_sources} ${embedded_fonts})
 target_include_directories(netsplit_picture SYSTEM PRIVATE ${imgui_SOURCE})  # imstb_truetype.h
 target_link_libraries(netsplit_picture PUBLIC netsplit_core PRIVATE netsplit_zlib)
 netsplit_runs_seldom(netsplit_picture)
 # A program that draws links one of two typesetters for letters that the built-in fonts lack.
-add_library(netsplit_no_typesetter STATIC core/picture/typesetter/none.cpp)
+add_library(netsplit_no_typesetter STATIC core/report/picture/typesetter/none.cpp)
 target_link_libraries(netsplit_no_typesetter PUBLIC netsplit_picture)
 set(typesetter netsplit_no_typesetter)
 if(UNIX AND NOT EMSCRIPTEN)
   set(typesetter netsplit_pango)
-  add_library(netsplit_pango STATIC core/picture/typesetter/pango.cpp)
+  add_library(netsplit_pango STATIC core/report/picture/typesetter/pango.cpp)
   target_link_libraries(netsplit_pango PUBLIC netsplit_picture PRIVATE ${CMAKE_DL_LIBS})
 endif()
 
 # --- The window: the same sources on the desktop and in the browser. --------------------------------------------
-netsplit_sources(drawing_sources ui/analysis ui/network ui/sequence ui/space_time ui/text ui/toolkit ui/views)
-netsplit_sources(ui_sources ui ui/catalogue ui/challenge ui/design ui/editor ui/history ui/history_chart ui/home ui/lab
-  ui/lesson ui/panels ui/playground ui/workspace)
+netsplit_sources(drawing_sources ui/analysis ui/diagrams/network ui/diagrams/sequence ui/diagrams/space_time ui/text ui/toolkit ui/diagrams/views)
+netsplit_sources(ui_sources ui ui/screens/catalogue ui/screens/challenge ui/screens/design ui/editor ui/screens/history ui/diagrams/history_chart ui/screens/home ui/screens/lab
+  ui/screens/lesson ui/panels ui/screens/playground ui/workspace)
 netsplit_embed_translations(embedded_translations)
 netsplit_embed_json(embedded_rules ${NETSPLIT_RULES_AND_REASONS} netsplit::ui)
 add_library(netsplit_drawing OBJECT ${drawing_sources})  # visits every node and message in every frame

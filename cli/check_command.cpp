@@ -21,8 +21,8 @@
 #include "core/report/run_report.h"
 #include "core/run/code_identity.h"
 #include "core/scenario/registry.h"
-#include "core/search/checking_setup.h"
-#include "core/search/found_scenario.h"
+#include "core/verify/drivers/checking_setup.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::cli {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "cli/common.h"
 #include "cli/output_file.h"
-#include "core/platform/files.h"
-#include "core/platform/platform.h"
+#include "core/base/platform/files.h"
+#include "core/base/platform/platform.h"
 
 namespace netsplit::cli {
 

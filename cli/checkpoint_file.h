@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/platform/files.h"
 #include "core/base/result.h"
-#include "core/explorer/checkpoint.h"
-#include "core/platform/files.h"
+#include "core/search/explorer/checkpoint.h"
 
 namespace netsplit::cli {
 

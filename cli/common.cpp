@@ -12,18 +12,18 @@
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/base/platform/files.h"
+#include "core/base/platform/platform.h"
 #include "core/base/printable_text.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
-#include "core/platform/files.h"
-#include "core/platform/platform.h"
 #include "core/report/check_report.h"
 #include "core/report/compare.h"
 #include "core/scenario/listed_run.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
-#include "core/search/headless_run.h"
-#include "core/search/regression.h"
+#include "core/verify/drivers/headless_run.h"
+#include "core/verify/findings/regression.h"
 
 namespace netsplit::cli {
 namespace {

@@ -11,8 +11,8 @@
 #include "core/base/result.h"
 #include "core/library/share_link.h"
 #include "core/scenario/scenario.h"
-#include "core/search/headless_run.h"
-#include "core/search/search_options.h"
+#include "core/verify/drivers/headless_run.h"
+#include "core/verify/drivers/search_options.h"
 
 namespace netsplit {
 struct CoverageLine;

@@ -16,12 +16,12 @@
 #include "cli/status_line.h"
 #include "cli/submissions.h"
 #include "core/base/names.h"
-#include "core/platform/platform.h"
+#include "core/base/platform/platform.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/challenge_grade.h"
+#include "core/verify/grading/challenge_grade.h"
 
 namespace netsplit::cli {
 namespace {

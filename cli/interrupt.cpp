@@ -6,7 +6,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "core/platform/platform.h"
+#include "core/base/platform/platform.h"
 
 namespace netsplit::cli {
 namespace {

@@ -9,14 +9,14 @@
 #include "cli/memory.h"
 #include "cli/output_file.h"
 #include "core/base/names.h"
+#include "core/base/platform/files.h"
 #include "core/library/library.h"
-#include "core/picture/system_fonts.h"
-#include "core/platform/files.h"
-#include "core/recording/recording.h"
+#include "core/programs/recording/recording.h"
 #include "core/report/judged_history.h"
+#include "core/report/picture/system_fonts.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
-#include "ui/history_chart/picture.h"
+#include "ui/diagrams/history_chart/picture.h"
 #include "ui/run_picture.h"
 
 namespace netsplit::cli {

@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "cli/common.h"
-#include "core/platform/platform.h"
+#include "core/base/platform/platform.h"
 
 namespace netsplit::cli {
 namespace {

@@ -12,11 +12,11 @@
 #include "cli/version.h"
 #include "core/base/error_text.h"
 #include "core/base/names.h"
+#include "core/base/platform/platform.h"
 #include "core/library/library.h"
-#include "core/platform/platform.h"
 #include "core/script/engine/script_protocols.h"
 #include "core/script/sandbox/sandbox.h"
-#include "core/threads/thread.h"
+#include "core/search/threads/thread.h"
 
 namespace netsplit::cli {
 namespace {

@@ -4,8 +4,8 @@
 #include <new>
 
 #include "cli/common.h"
-#include "core/platform/platform.h"
-#include "core/threads/threads.h"
+#include "core/base/platform/platform.h"
+#include "core/search/threads/threads.h"
 
 namespace netsplit::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "cli/printed_command.h"
 #include "core/base/error_text.h"
 #include "core/base/names.h"
-#include "core/platform/files.h"
+#include "core/base/platform/files.h"
 #include "core/script/embedded_texts.h"
 
 namespace netsplit::cli {

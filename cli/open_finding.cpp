@@ -2,8 +2,8 @@
 #include <filesystem>
 
 #include "cli/verification.h"
-#include "core/platform/files.h"
-#include "core/platform/platform.h"
+#include "core/base/platform/files.h"
+#include "core/base/platform/platform.h"
 
 namespace netsplit::cli {
 namespace {

@@ -7,9 +7,9 @@
 
 #include "cli/memory.h"
 #include "cli/shard.h"
-#include "core/platform/platform.h"
+#include "core/base/platform/platform.h"
 #include "core/run/steps_limit.h"
-#include "core/threads/threads.h"
+#include "core/search/threads/threads.h"
 
 namespace netsplit::cli {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/platform/files.h"
 #include "core/base/result.h"
-#include "core/platform/files.h"
 
 namespace netsplit::cli {
 

@@ -7,10 +7,10 @@
 #include "cli/common.h"
 #include "core/base/hash.h"
 #include "core/base/plain_text.h"
-#include "core/platform/files.h"
+#include "core/base/platform/files.h"
 #include "core/scenario/scenario_json.h"
 #include "core/scenario/script_file.h"
-#include "core/search/regression.h"
+#include "core/verify/findings/regression.h"
 
 namespace netsplit::cli {
 namespace {

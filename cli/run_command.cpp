@@ -16,13 +16,13 @@
 #include "cli/story.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/base/platform/files.h"
 #include "core/base/printable_text.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
-#include "core/platform/files.h"
-#include "core/scenario/lesson_reader.h"
+#include "core/scenario/lessons/lesson_reader.h"
 #include "core/scenario/registry.h"
-#include "core/search/headless_run.h"
+#include "core/verify/drivers/headless_run.h"
 
 namespace netsplit::cli {
 namespace {

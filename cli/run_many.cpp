@@ -18,15 +18,15 @@
 #include "cli/story.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
+#include "core/base/platform/files.h"
 #include "core/base/time.h"
 #include "core/library/library.h"
-#include "core/platform/files.h"
 #include "core/report/run_report.h"
 #include "core/run/property_text.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
-#include "core/search/headless_run.h"
-#include "core/threads/threads.h"
+#include "core/search/threads/threads.h"
+#include "core/verify/drivers/headless_run.h"
 
 namespace netsplit::cli {
 namespace {

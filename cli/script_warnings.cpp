@@ -1,10 +1,10 @@
 #include "cli/script_warnings.h"
 
 #include "cli/common.h"
-#include "core/platform/files.h"
+#include "core/base/platform/files.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
-#include "core/search/headless_run.h"
+#include "core/verify/drivers/headless_run.h"
 
 namespace netsplit::cli {
 

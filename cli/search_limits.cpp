@@ -6,7 +6,7 @@
 #include "cli/interrupt.h"
 #include "cli/memory.h"
 #include "cli/status_line.h"
-#include "core/threads/threads.h"
+#include "core/search/threads/threads.h"
 
 namespace netsplit::cli {
 

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "cli/options.h"
-#include "core/explorer/search_control.h"
+#include "core/search/explorer/search_control.h"
 
 namespace netsplit::cli {
 

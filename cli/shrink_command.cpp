@@ -9,7 +9,7 @@
 #include "cli/status_line.h"
 #include "core/base/names.h"
 #include "core/report/shrink_report.h"
-#include "core/search/found_scenario.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::cli {
 namespace {

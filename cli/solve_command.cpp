@@ -6,11 +6,11 @@
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "core/base/names.h"
-#include "core/challenge/solver.h"
+#include "core/library/challenge/solver.h"
 #include "core/report/run_report.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
-#include "core/search/challenge_grade.h"
+#include "core/verify/grading/challenge_grade.h"
 
 namespace netsplit::cli {
 namespace {

@@ -5,8 +5,8 @@
 #include <ctime>
 
 #include "cli/common.h"
+#include "core/base/platform/platform.h"
 #include "core/base/printable_text.h"
-#include "core/platform/platform.h"
 
 namespace netsplit::cli {
 

@@ -7,9 +7,9 @@
 #include "cli/common.h"
 #include "cli/submission_table.h"
 #include "core/base/plain_text.h"
+#include "core/base/platform/files.h"
 #include "core/library/share_link.h"
-#include "core/platform/files.h"
-#include "core/scenario/challenge.h"
+#include "core/scenario/challenges/challenge.h"
 
 namespace netsplit::cli {
 namespace {

@@ -21,8 +21,8 @@
 #include "core/report/sweep_file.h"
 #include "core/report/sweep_report.h"
 #include "core/scenario/registry.h"
-#include "core/search/found_scenario.h"
-#include "core/search/sweep_driver.h"
+#include "core/verify/drivers/sweep_driver.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "cli/output_file.h"
-#include "core/platform/files.h"
+#include "core/base/platform/files.h"
 #include "core/run/code_identity.h"
 
 namespace netsplit::cli {

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "cli/common.h"
+#include "core/base/platform/files.h"
+#include "core/base/platform/platform.h"
 #include "core/base/printable_text.h"
-#include "core/platform/files.h"
-#include "core/platform/platform.h"
 #include "core/report/sweep_file.h"
 
 namespace netsplit::cli {

@@ -10,7 +10,7 @@
 #include "cli/junit.h"
 #include "cli/options.h"
 #include "cli/output_file.h"
-#include "core/search/verify.h"
+#include "core/verify/verify.h"
 
 namespace netsplit::cli {
 

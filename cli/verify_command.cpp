@@ -4,8 +4,8 @@
 #include "cli/commands.h"
 #include "cli/interrupt.h"
 #include "cli/verification.h"
+#include "core/base/platform/files.h"
 #include "core/library/library.h"
-#include "core/platform/files.h"
 
 namespace netsplit::cli {
 namespace {

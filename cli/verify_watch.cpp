@@ -10,12 +10,12 @@
 #include "cli/line_wrap.h"
 #include "cli/status_line.h"
 #include "cli/verification.h"
-#include "core/platform/files.h"
-#include "core/platform/platform.h"
-#include "core/platform/watched_files.h"
+#include "core/base/platform/files.h"
+#include "core/base/platform/platform.h"
+#include "core/base/platform/watched_files.h"
 #include "core/report/explanation_text.h"
 #include "core/scenario/script_file.h"
-#include "core/search/finding_replay.h"
+#include "core/verify/findings/finding_replay.h"
 
 namespace netsplit::cli {
 namespace {

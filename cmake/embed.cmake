@@ -32,7 +32,7 @@ function(netsplit_embed_scenarios out)
   netsplit_write_scenarios(scenarios ${generated})
   netsplit_write_scenarios(scripted ${NETSPLIT_GENERATED}/embedded_scripted.cpp)
   list(APPEND generated ${NETSPLIT_GENERATED}/embedded_scripted.cpp)
-  netsplit_embed_json(setups ${PROJECT_SOURCE_DIR}/core/search/checking_setups.json netsplit)
+  netsplit_embed_json(setups ${PROJECT_SOURCE_DIR}/core/verify/drivers/checking_setups.json netsplit)
   list(APPEND generated ${setups})
   # Objects of their own: a program that has its scenarios from elsewhere does without them.
   set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -75,7 +75,7 @@ endfunction()
 # mathematics. Everything else that looks like a sign is drawn. What a scenario or the window says must be among them
 # (tests/ui/fonts_test.cpp).
 set(letters U+0020-007E,U+00A0-017F,U+2009-2026,U+2190-2193,U+2212,U+221E,U+2248,U+2260,U+2264-2265,U+2713,U+FFFD)
-set(NETSPLIT_FONTS  # function in core/picture/fonts_embedded.h, file
+set(NETSPLIT_FONTS  # function in core/report/picture/fonts_embedded.h, file
   inter_regular Inter-Regular
   inter_semibold Inter-SemiBold
   jetbrains_mono JetBrainsMono-Regular)

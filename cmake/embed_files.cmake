@@ -7,7 +7,7 @@
 #   KIND=page_translations OUT FILES      the text that it is, for the page to fetch
 #   KIND=script_texts    OUT FILES        core/script/embedded_texts.h's functions, each called as its file
 #   KIND=json            OUT FILES NAMESPACE  the function STEM_text() of one file
-#   KIND=fonts           OUT FONTS        core/picture/fonts_embedded.h's functions; FONTS is a list of function=file
+#   KIND=fonts           OUT FONTS        core/report/picture/fonts_embedded.h's functions; FONTS is a list of function=file
 
 # Sets `name` and `text` to a scenario's, or to those of its head where it names a script.
 function(read_listed path)
@@ -121,5 +121,5 @@ elseif(KIND STREQUAL "fonts")
         "std::span<const unsigned char> ${function}() { return ${function}_bytes; }\n")
     endif()
   endforeach()
-  file(WRITE ${OUT} "#include \"core/picture/fonts_embedded.h\"\n\nnamespace netsplit::picture {\n${body}}\n")
+  file(WRITE ${OUT} "#include \"core/report/picture/fonts_embedded.h\"\n\nnamespace netsplit::picture {\n${body}}\n")
 endif()

@@ -71,7 +71,7 @@ elseif(NETSPLIT_SANITIZE)
 endif()
 
 if(WIN32)
-  add_link_options(-Wl,--stack,8388608)  # the main thread runs scripts: see thread_stack_bytes in core/platform/platform.h
+  add_link_options(-Wl,--stack,8388608)  # the main thread runs scripts: see thread_stack_bytes in core/base/platform/platform.h
 endif()
 if(NETSPLIT_PORTABLE AND WIN32)
   add_link_options(-static)

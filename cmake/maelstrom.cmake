@@ -1,5 +1,5 @@
 # `netsplit test`: the test itself, process control, and the command. The window links none of them.
-netsplit_sources(maelstrom_sources core/maelstrom)
+netsplit_sources(maelstrom_sources core/programs/maelstrom)
 add_library(netsplit_maelstrom STATIC ${maelstrom_sources})
 target_link_libraries(netsplit_maelstrom PUBLIC netsplit_core PRIVATE netsplit_json)
 target_compile_options(netsplit_maelstrom PRIVATE ${NETSPLIT_QUICK_OPTIONS})

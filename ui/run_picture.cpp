@@ -9,14 +9,14 @@
 
 #include "core/report/explanation_text.h"
 #include "ui/analysis/shown_violation.h"
-#include "ui/network/drawing.h"
+#include "ui/diagrams/network/drawing.h"
+#include "ui/diagrams/sequence/sequence_captions.h"
+#include "ui/diagrams/sequence/sequence_drawing.h"
+#include "ui/diagrams/space_time/drawing.h"
+#include "ui/diagrams/views/stage.h"
 #include "ui/panels/playground_picture.h"
-#include "ui/sequence/sequence_captions.h"
-#include "ui/sequence/sequence_drawing.h"
-#include "ui/space_time/drawing.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/views/stage.h"
 
 namespace netsplit::ui {
 namespace {

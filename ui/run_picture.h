@@ -6,7 +6,7 @@
 #include <span>
 
 #include "core/explain/explanation.h"
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 #include "ui/workspace/scene.h"
 
 namespace netsplit::ui {

@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {

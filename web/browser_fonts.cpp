@@ -4,7 +4,7 @@
 
 #include <emscripten.h>
 
-#include "core/picture/lettering.h"
+#include "core/report/picture/lettering.h"
 
 // Answers the advance; `box` gets left, top, width and height.
 EM_JS(float, js_measure_letters, (const char* text, int bytes, int font, float size, int* box), {

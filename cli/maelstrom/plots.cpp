@@ -4,9 +4,9 @@
 #include <cmath>
 #include <map>
 
-#include "core/maelstrom/results.h"
-#include "core/maelstrom/set_statistics.h"
-#include "core/picture/picture.h"
+#include "core/programs/maelstrom/results.h"
+#include "core/programs/maelstrom/set_statistics.h"
+#include "core/report/picture/picture.h"
 
 namespace netsplit::cli {
 namespace {

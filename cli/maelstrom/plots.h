@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "core/maelstrom/journal.h"
+#include "core/programs/maelstrom/journal.h"
 
 namespace netsplit::cli {
 

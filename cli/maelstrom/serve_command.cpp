@@ -8,8 +8,8 @@
 #include "cli/maelstrom/stored_runs.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
-#include "core/platform/files.h"
-#include "core/platform/platform.h"
+#include "core/base/platform/files.h"
+#include "core/base/platform/platform.h"
 
 namespace netsplit::cli {
 namespace {

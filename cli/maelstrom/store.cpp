@@ -8,7 +8,7 @@
 #include "cli/draw_command.h"
 #include "cli/maelstrom/plots.h"
 #include "core/base/printable_text.h"
-#include "core/maelstrom/recording_file.h"
+#include "core/programs/maelstrom/recording_file.h"
 
 namespace netsplit::cli {
 namespace {

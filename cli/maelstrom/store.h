@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string>
 
-#include "core/maelstrom/shrink.h"
+#include "core/programs/maelstrom/shrink.h"
 
 namespace netsplit::cli {
 

@@ -14,8 +14,8 @@
 #include "cli/status_line.h"
 #include "core/base/escape.h"
 #include "core/base/names.h"
-#include "core/maelstrom/test_run.h"
-#include "core/threads/threads.h"
+#include "core/programs/maelstrom/test_run.h"
+#include "core/search/threads/threads.h"
 
 namespace netsplit::cli {
 namespace {

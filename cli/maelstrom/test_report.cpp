@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/names.h"
-#include "core/maelstrom/explanation.h"
+#include "core/programs/maelstrom/explanation.h"
 
 namespace netsplit::cli {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cli/maelstrom/test_command.h"
-#include "core/maelstrom/shrink.h"
+#include "core/programs/maelstrom/shrink.h"
 
 namespace netsplit::cli {
 

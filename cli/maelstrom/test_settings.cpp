@@ -13,12 +13,12 @@
 #include "cli/common.h"
 #include "core/base/error_text.h"
 #include "core/base/names.h"
-#include "core/maelstrom/results.h"
-#include "core/maelstrom/services.h"
-#include "core/maelstrom/workload.h"
-#include "core/platform/platform.h"
-#include "core/threads/threads.h"
-#include "core/transactions/isolation_level.h"
+#include "core/base/platform/platform.h"
+#include "core/history/transactions/isolation_level.h"
+#include "core/programs/maelstrom/results.h"
+#include "core/programs/maelstrom/services.h"
+#include "core/programs/maelstrom/workload.h"
+#include "core/search/threads/threads.h"
 
 namespace netsplit::cli {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "cli/maelstrom/test_command.h"
 #include "cli/process/hosts.h"
-#include "core/maelstrom/plan.h"
+#include "core/programs/maelstrom/plan.h"
 
 namespace netsplit::cli {
 

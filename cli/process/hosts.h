@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/maelstrom/node_host.h"
+#include "core/programs/maelstrom/node_host.h"
 
 namespace netsplit::process {
 

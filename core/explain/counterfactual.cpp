@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/faults/fault_entries.h"
-#include "core/faults/fault_rules.h"
+#include "core/run/faults/fault_entries.h"
+#include "core/run/faults/fault_rules.h"
 
 namespace netsplit::explain {
 namespace {

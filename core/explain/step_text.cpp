@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 
-#include "core/faults/latency_bound.h"
 #include "core/run/event_text.h"
+#include "core/run/faults/latency_bound.h"
 
 namespace netsplit::explain {
 namespace {

@@ -12,7 +12,7 @@
 namespace netsplit::check {
 
 enum class Workload : std::uint8_t {
-  object,       // one that clients share; which one, core/linearizability finds out
+  object,       // one that clients share; which one, core/history/linearizability finds out
   list_append,  // transactions that append to lists and read them whole
   rw_register,  // transactions that read and write registers, each value once
   set_full,     // elements are added, and the whole set is read

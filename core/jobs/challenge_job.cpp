@@ -1,6 +1,6 @@
 // The window's job that grades an attempt at a challenge.
 #include "core/jobs/job_kinds.h"
-#include "core/search/challenge_grade.h"
+#include "core/verify/grading/challenge_grade.h"
 
 namespace netsplit::jobs {
 

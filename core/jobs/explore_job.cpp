@@ -8,8 +8,8 @@
 #include "core/report/check_text.h"
 #include "core/run/property_text.h"
 #include "core/scenario/registry.h"
-#include "core/search/checking_setup.h"
-#include "core/search/found_scenario.h"
+#include "core/verify/drivers/checking_setup.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::jobs {
 namespace {

@@ -7,11 +7,11 @@
 
 #include "core/base/names.h"
 #include "core/history/history_phrases.h"
+#include "core/history/linearizability/explanation.h"
+#include "core/history/linearizability/object_names.h"
+#include "core/history/linearizability/operation_text.h"
+#include "core/history/workloads/workload_judge.h"
 #include "core/jobs/fields_json.h"
-#include "core/linearizability/explanation.h"
-#include "core/linearizability/object_names.h"
-#include "core/linearizability/operation_text.h"
-#include "core/workloads/workload_judge.h"
 
 namespace netsplit {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "core/jobs/history_job.h"
 #include "core/jobs/job_kinds.h"
-#include "core/recording/recording.h"
+#include "core/programs/recording/recording.h"
 
 namespace netsplit {
 namespace {

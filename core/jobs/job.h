@@ -14,8 +14,8 @@
 #include "core/base/result.h"
 #include "core/report/check_report.h"
 #include "core/scenario/scenario.h"
-#include "core/search/sweep_plan.h"
-#include "core/search/verify.h"
+#include "core/verify/drivers/sweep_plan.h"
+#include "core/verify/verify.h"
 
 namespace netsplit {
 

@@ -10,7 +10,7 @@
 #include "core/scenario/json_reader.h"
 #include "core/scenario/listed_run.h"
 #include "core/scenario/registry.h"
-#include "core/search/search_options.h"
+#include "core/verify/drivers/search_options.h"
 
 namespace netsplit {
 namespace {

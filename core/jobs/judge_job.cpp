@@ -1,10 +1,10 @@
 // The window's job that checks whether the client history of a simulated run is linearizable.
 #include <array>
 
+#include "core/history/linearizability/linearizability.h"
+#include "core/history/linearizability/object_names.h"
+#include "core/history/linearizability/operation_text.h"
 #include "core/jobs/job_kinds.h"
-#include "core/linearizability/linearizability.h"
-#include "core/linearizability/object_names.h"
-#include "core/linearizability/operation_text.h"
 #include "core/report/judged_history.h"
 #include "core/scenario/registry.h"
 

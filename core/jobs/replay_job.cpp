@@ -1,7 +1,7 @@
 // The window's job that replays a finding on the edited design.
 #include "core/jobs/job_kinds.h"
-#include "core/search/finding_replay.h"
-#include "core/search/found_scenario.h"
+#include "core/verify/findings/finding_replay.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::jobs {
 

@@ -5,7 +5,7 @@
 #include "core/jobs/job_kinds.h"
 #include "core/report/shrink_report.h"
 #include "core/run/property_text.h"
-#include "core/search/found_scenario.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::jobs {
 

@@ -6,7 +6,7 @@
 #include "core/jobs/job_kinds.h"
 #include "core/report/sweep_report.h"
 #include "core/scenario/registry.h"
-#include "core/search/found_scenario.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::jobs {
 namespace {

@@ -6,7 +6,7 @@
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
-#include "core/threads/memo.h"
+#include "core/search/threads/memo.h"
 
 namespace netsplit {
 namespace {

@@ -13,9 +13,9 @@
 #include "core/library/library.h"
 #include "core/library/mangled_link.h"
 #include "core/library/share_link_dictionary_v1.h"
+#include "core/run/trace/prefix_hashes.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
-#include "core/trace/prefix_hashes.h"
 
 namespace netsplit {
 namespace {

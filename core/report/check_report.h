@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/fields.h"
-#include "core/search/check_search.h"
+#include "core/verify/drivers/check_search.h"
 
 namespace netsplit {
 

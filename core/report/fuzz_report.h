@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/report/check_report.h"
-#include "core/search/fuzz_search.h"
+#include "core/verify/drivers/fuzz_search.h"
 
 namespace netsplit {
 

@@ -6,16 +6,16 @@
 
 #include "core/base/error_text.h"
 #include "core/base/names.h"
+#include "core/history/linearizability/explanation.h"
+#include "core/history/linearizability/history_from_file.h"
+#include "core/history/linearizability/history_from_run.h"
+#include "core/history/linearizability/ignored_observations.h"
+#include "core/history/linearizability/object_names.h"
 #include "core/history/plain_text.h"
+#include "core/history/transactions/isolation_level.h"
+#include "core/history/transactions/transaction_judge.h"
 #include "core/history/workload.h"
-#include "core/linearizability/explanation.h"
-#include "core/linearizability/history_from_file.h"
-#include "core/linearizability/history_from_run.h"
-#include "core/linearizability/ignored_observations.h"
-#include "core/linearizability/object_names.h"
-#include "core/transactions/isolation_level.h"
-#include "core/transactions/transaction_judge.h"
-#include "core/workloads/workload_judge.h"
+#include "core/history/workloads/workload_judge.h"
 
 namespace netsplit {
 namespace {

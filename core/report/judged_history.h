@@ -12,8 +12,8 @@
 #include "core/base/result.h"
 #include "core/history/finding.h"
 #include "core/history/history_reader.h"
+#include "core/history/linearizability/linearizability.h"
 #include "core/history/workload.h"
-#include "core/linearizability/linearizability.h"
 #include "core/run/session.h"
 
 namespace netsplit {

@@ -6,12 +6,12 @@
 #include "core/base/escape.h"
 #include "core/base/names.h"
 #include "core/history/history_phrases.h"
-#include "core/linearizability/explanation.h"
-#include "core/linearizability/object_names.h"
-#include "core/linearizability/operation_text.h"
+#include "core/history/linearizability/explanation.h"
+#include "core/history/linearizability/object_names.h"
+#include "core/history/linearizability/operation_text.h"
+#include "core/history/transactions/isolation_level.h"
 #include "core/report/judged_history.h"
 #include "core/report/report_json.h"
-#include "core/transactions/isolation_level.h"
 
 namespace netsplit {
 namespace {

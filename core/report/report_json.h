@@ -3,9 +3,9 @@
 
 #include <vector>
 
-#include "core/fuzz/fuzzer.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/scenario.h"
+#include "core/search/fuzz/fuzzer.h"
 
 namespace netsplit {
 

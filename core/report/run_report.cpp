@@ -8,10 +8,10 @@
 #include "core/run/faulty_property.h"
 #include "core/run/property_text.h"
 #include "core/run/script_bundle.h"
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
-#include "core/search/headless_run.h"
+#include "core/verify/drivers/headless_run.h"
 
 namespace netsplit {
 namespace {

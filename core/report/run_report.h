@@ -11,7 +11,7 @@
 #include "core/library/share_link_check.h"
 #include "core/run/session.h"
 #include "core/scenario/scenario.h"
-#include "core/search/headless_run.h"
+#include "core/verify/drivers/headless_run.h"
 
 namespace netsplit {
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "core/report/check_report.h"
-#include "core/search/found_scenario.h"
-#include "core/sweep/shrink.h"
+#include "core/search/sweep/shrink.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit {
 

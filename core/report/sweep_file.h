@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/search/sweep_plan.h"
+#include "core/verify/drivers/sweep_plan.h"
 
 namespace netsplit {
 

@@ -7,9 +7,9 @@
 
 #include "core/base/phrase.h"
 #include "core/report/sweep_file.h"
-#include "core/search/found_scenario.h"
-#include "core/search/headless_run.h"
-#include "core/search/sweep_driver.h"
+#include "core/verify/drivers/headless_run.h"
+#include "core/verify/drivers/sweep_driver.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit {
 

@@ -5,7 +5,7 @@
 
 #include "core/report/check_report.h"
 #include "core/report/report_json.h"
-#include "core/search/verify.h"
+#include "core/verify/verify.h"
 
 namespace netsplit {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/report/check_report.h"
-#include "core/search/verify.h"
+#include "core/verify/verify.h"
 
 namespace netsplit {
 

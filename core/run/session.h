@@ -17,9 +17,9 @@
 #include "core/run/property.h"
 #include "core/run/protocol_info.h"
 #include "core/run/setup.h"
-#include "core/trace/event.h"
-#include "core/trace/prefix_hashes.h"
-#include "core/trace/trace.h"
+#include "core/run/trace/event.h"
+#include "core/run/trace/prefix_hashes.h"
+#include "core/run/trace/trace.h"
 
 namespace netsplit {
 

@@ -5,7 +5,7 @@
 namespace netsplit {
 
 namespace check {
-struct CheckedProtocol;  // core/check/checked_protocol.h
+struct CheckedProtocol;  // core/search/check/checked_protocol.h
 }
 
 // protocol_entry<P> of core/scenario/protocol_entry.h. It is not called before main.

@@ -4,7 +4,7 @@
 // a check than what a protocol has to do with: registry.h would bring the rest.
 #pragma once
 
-#include "core/check/protocol_adapter.h"
+#include "core/search/check/protocol_adapter.h"
 
 namespace netsplit {
 

@@ -6,11 +6,11 @@
 
 #include "core/base/error_text.h"
 #include "core/base/hash.h"
-#include "core/check/run_check.h"
-#include "core/recording/recorded_run.h"
-#include "core/recording/recording.h"
+#include "core/programs/recording/recorded_run.h"
+#include "core/programs/recording/recording.h"
 #include "core/run/code_identity.h"
 #include "core/scenario/own_protocol.h"
+#include "core/search/check/run_check.h"
 #include "declared_protocols.h"  // by the build, from the names of the headers
 
 namespace netsplit {

@@ -7,15 +7,15 @@
 #include <string_view>
 
 #include "core/base/result.h"
-#include "core/check/check.h"
-#include "core/explorer/search_control.h"
 #include "core/run/session.h"
 #include "core/scenario/scenario.h"
+#include "core/search/check/check.h"
+#include "core/search/explorer/search_control.h"
 
 namespace netsplit {
 
 namespace check {
-struct CheckedProtocol;  // core/check/checked_protocol.h
+struct CheckedProtocol;  // core/search/check/checked_protocol.h
 }
 
 struct ProtocolEntry {

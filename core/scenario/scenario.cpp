@@ -4,14 +4,14 @@
 #include <algorithm>
 
 #include "core/base/plain_text.h"
-#include "core/recording/recording.h"
+#include "core/programs/recording/recording.h"
 #include "core/run/generator_switch.h"
 #include "core/run/random_requests.h"
-#include "core/scenario/challenge_json.h"
+#include "core/scenario/challenges/challenge_json.h"
 #include "core/scenario/earlier_formats.h"
 #include "core/scenario/fault_model_json.h"
-#include "core/scenario/lesson_json.h"
-#include "core/scenario/playground_json.h"
+#include "core/scenario/lessons/lesson_json.h"
+#include "core/scenario/playgrounds/playground_json.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
 #include "core/scenario/script_file.h"
@@ -180,7 +180,7 @@ std::int64_t read_version(const JsonCursor& root, std::int64_t otherwise) {
 
 void read_setup(const JsonCursor& root, const ProtocolInfo& protocol, Setup& setup) {
   if (const auto at = root.find("parameters")) setup.parameters = read_parameters(*at, protocol);
-  // A regression test (core/search/regression.h) may use the nodes that its code declares.
+  // A regression test (core/verify/findings/regression.h) may use the nodes that its code declares.
   if (root.find("regression") && root.find("code") && !root.find("nodes")) {
     const Result<Scenario> declared = scenario_of_script(*setup.code.text, {});
     if (!declared) return root.fail(declared.error_phrase());

@@ -14,8 +14,8 @@
 #include "core/run/fault_model.h"
 #include "core/run/property.h"
 #include "core/run/setup.h"
-#include "core/scenario/lesson_step.h"
-#include "core/scenario/playground.h"
+#include "core/scenario/lessons/lesson_step.h"
+#include "core/scenario/playgrounds/playground.h"
 
 namespace netsplit {
 
@@ -44,7 +44,7 @@ struct Zone {
   friend bool operator==(const Zone&, const Zone&) = default;
 };
 
-struct Challenge;  // core/scenario/challenge.h
+struct Challenge;  // core/scenario/challenges/challenge.h
 
 // A scenario's challenge, shared by all copies of the scenario and compared by value.
 struct SharedChallenge : std::shared_ptr<const Challenge> {

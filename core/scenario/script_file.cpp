@@ -72,7 +72,7 @@ Result<Scenario> scenario_of_script(std::string_view source, std::string_view wh
   if (!entry) return Error{in + entry.error_phrase()};
   const ProtocolInfo& info = *entry.value().info;
   Json json = info.scenario.empty() ? Json::object() : Json::parse(std::string_view(info.scenario));
-  json.erase("small");  // core/search/checking_setup.h reads it
+  json.erase("small");  // core/verify/drivers/checking_setup.h reads it
   json["netsplit"] = format_version;
   json["protocol"] = script_protocol;
   json["code"] = source;

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/run/random_requests.h"
-#include "core/scenario/lesson_json.h"
+#include "core/scenario/lessons/lesson_json.h"
 
 namespace netsplit {
 namespace {

@@ -12,8 +12,8 @@
 
 #include "core/script/declaration.h"
 #include "core/script/script_types.h"
+#include "core/search/threads/probe.h"
 #include "core/sim/run_view.h"
-#include "core/threads/probe.h"
 
 namespace netsplit::script {
 

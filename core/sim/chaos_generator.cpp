@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/faults/fault_entries.h"
-#include "core/faults/fault_rules.h"
-#include "core/faults/latency_bound.h"
 #include "core/run/clock.h"
+#include "core/run/faults/fault_entries.h"
+#include "core/run/faults/fault_rules.h"
+#include "core/run/faults/latency_bound.h"
 
 namespace netsplit {
 namespace {

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/trace/prefix_hashes.h"
-#include "core/trace/trace.h"
-#include "core/trace/trace_hash.h"
+#include "core/run/trace/prefix_hashes.h"
+#include "core/run/trace/trace.h"
+#include "core/run/trace/trace_hash.h"
 
 namespace netsplit {
 

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "core/run/counters.h"
+#include "core/run/trace/trace.h"
 #include "core/sim/looks.h"
 #include "core/sim/world_base.h"
-#include "core/trace/trace.h"
 
 namespace netsplit {
 

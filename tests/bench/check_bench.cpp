@@ -17,7 +17,7 @@
 #include "tests/scenarios/small_setups.h"
 
 #ifndef __EMSCRIPTEN__
-#include "core/threads/threads.h"
+#include "core/search/threads/threads.h"
 #endif
 
 namespace netsplit::bench {

@@ -5,13 +5,13 @@
 #include <cstdint>
 #include <string>
 
-#include "core/explorer/explorer.h"
+#include "core/search/explorer/explorer.h"
 #include "tests/bench/bare_two_phase.h"
 #include "tests/bench/yardsticks.h"
 #include "tests/models/paxos_register.h"
 
 #ifndef __EMSCRIPTEN__
-#include "core/threads/threads.h"
+#include "core/search/threads/threads.h"
 #endif
 
 namespace netsplit::bench {

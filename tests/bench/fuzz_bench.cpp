@@ -11,12 +11,12 @@
 #include <set>
 #include <vector>
 
-#include "core/fuzz/fuzzer.h"
+#include "core/base/platform/files.h"
 #include "core/library/library.h"
-#include "core/platform/files.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/check_search.h"
-#include "core/search/verify.h"
+#include "core/search/fuzz/fuzzer.h"
+#include "core/verify/drivers/check_search.h"
+#include "core/verify/verify.h"
 #include "tests/bench/processor_time.h"
 #include "tests/scenarios/hidden_bugs.h"
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "core/linearizability/linearizability.h"
+#include "core/history/linearizability/linearizability.h"
 #include "tests/bench/recorded_history.h"
 #include "tests/bench/textbook_judge.h"
 #include "tests/bench/yardsticks.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "core/linearizability/history_property.h"
+#include "core/history/linearizability/history_property.h"
 #include "core/protocols/raft.h"
 #include "core/sim/typed_session.h"
 #include "tests/bench/bare_world.h"

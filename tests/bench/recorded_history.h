@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/base/rng.h"
-#include "core/linearizability/linearizability.h"
+#include "core/history/linearizability/linearizability.h"
 
 namespace netsplit::bench {
 

@@ -11,7 +11,7 @@
 
 #include "tests/bench/phold_run.h"
 #include "tests/bench/processor_time.h"
-#include "ui/space_time/space_time.h"
+#include "ui/diagrams/space_time/space_time.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::bench {

@@ -11,7 +11,7 @@
 #include "core/library/library.h"
 #include "core/protocols/lease_lock.h"
 #include "core/scenario/registry.h"
-#include "core/sweep/sweep.h"
+#include "core/search/sweep/sweep.h"
 #include "tests/bench/bare_world.h"
 #include "tests/bench/yardsticks.h"
 

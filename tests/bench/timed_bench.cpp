@@ -11,7 +11,7 @@
 
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/check_search.h"
+#include "core/verify/drivers/check_search.h"
 #include "tests/bench/processor_time.h"
 
 namespace netsplit::bench {

@@ -1,12 +1,12 @@
 // An exploration that was interrupted and gone on with answers as if it had not been; what is
 // damaged or of something else is refused.
-#include "core/explorer/checkpoint.h"
+#include "core/search/explorer/checkpoint.h"
 
 #include <doctest/doctest.h>
 
-#include "core/check/run_check.h"
-#include "core/explorer/explorer.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/run_check.h"
+#include "core/search/explorer/explorer.h"
 #include "tests/models/two_phase.h"
 
 namespace netsplit::test::kept_test {

@@ -5,9 +5,9 @@
 #include <set>
 #include <vector>
 
-#include "core/check/run_check.h"
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/run_check.h"
 
 namespace netsplit::test::commuting_steps_test {
 

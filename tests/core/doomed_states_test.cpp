@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <string>
 
-#include "core/check/run_check.h"
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/run_check.h"
 #include "tests/core/scenario_faults.h"
 
 namespace netsplit::test::doomed_states_test {

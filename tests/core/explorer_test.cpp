@@ -1,6 +1,6 @@
 // The explorer against published state counts. Each count is exact: distinct states, generated
 // states (initial ones included), and levels.
-#include "core/explorer/explorer.h"
+#include "core/search/explorer/explorer.h"
 
 #include <doctest/doctest.h>
 

@@ -4,8 +4,8 @@
 #include <doctest/doctest.h>
 
 #include "core/base/rng.h"
-#include "core/check/protocol_adapter.h"
-#include "core/check/run_check.h"
+#include "core/search/check/protocol_adapter.h"
+#include "core/search/check/run_check.h"
 #include "core/sim/oracles.h"
 
 namespace netsplit::test::facts_test {

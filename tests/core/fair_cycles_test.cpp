@@ -1,5 +1,5 @@
 // The search for fair cycles, on graphs that are small enough to draw.
-#include "core/explorer/fair_cycles.h"
+#include "core/search/explorer/fair_cycles.h"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
-#include "core/linearizability/history_from_file.h"
-#include "core/linearizability/history_from_run.h"
+#include "core/history/linearizability/history_from_file.h"
+#include "core/history/linearizability/history_from_run.h"
 #include "tests/core/read_history.h"
 
 #include <doctest/doctest.h>

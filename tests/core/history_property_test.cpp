@@ -1,10 +1,10 @@
 // Linearizability as a property: of runs, of sweeps and of checks of a protocol that says what its
 // clients share.
-#include "core/linearizability/history_property.h"
+#include "core/history/linearizability/history_property.h"
 
-#include "core/check/protocol_adapter.h"
-#include "core/check/run_check.h"
-#include "core/sweep/sweep.h"
+#include "core/search/check/protocol_adapter.h"
+#include "core/search/check/run_check.h"
+#include "core/search/sweep/sweep.h"
 #include "tests/core/replicated_register.h"
 #include "tests/core/support.h"
 

@@ -1,8 +1,8 @@
 // Small histories with known answers, and random ones of every object against a search over every
 // order, by objects that are written once more.
-#include "core/linearizability/linearizability.h"
-#include "core/linearizability/register_search.h"
-#include "core/linearizability/register_sweep.h"
+#include "core/history/linearizability/linearizability.h"
+#include "core/history/linearizability/register_search.h"
+#include "core/history/linearizability/register_sweep.h"
 
 #include <doctest/doctest.h>
 

@@ -3,9 +3,9 @@
 
 #include <set>
 
-#include "core/maelstrom/plan.h"
-#include "core/maelstrom/services.h"
-#include "core/maelstrom/set_statistics.h"
+#include "core/programs/maelstrom/plan.h"
+#include "core/programs/maelstrom/services.h"
+#include "core/programs/maelstrom/set_statistics.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit::maelstrom::maelstrom_test {

@@ -1,5 +1,5 @@
 // What is kept of a trace's hash on the way: thinned as the run goes on, never more than 64 bytes.
-#include "core/trace/prefix_hashes.h"
+#include "core/run/trace/prefix_hashes.h"
 
 #include <doctest/doctest.h>
 

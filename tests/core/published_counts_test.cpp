@@ -11,7 +11,7 @@
 #include <set>
 #include <vector>
 
-#include "core/explorer/explorer.h"
+#include "core/search/explorer/explorer.h"
 #include "tests/models/ewd840.h"
 #include "tests/models/increment_lock.h"
 #include "tests/models/lamport_mutex.h"

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/history/linearizability/history_from_file.h"
 #include "core/history/plain_text.h"
-#include "core/linearizability/history_from_file.h"
 
 namespace netsplit::check {
 

@@ -4,9 +4,9 @@
 #include <doctest/doctest.h>
 
 #include "core/base/hash.h"
-#include "core/check/protocol_adapter.h"
-#include "core/check/run_check.h"
 #include "core/scenario/meters.h"
+#include "core/search/check/protocol_adapter.h"
+#include "core/search/check/run_check.h"
 #include "support.h"
 #include "tests/released/guesthouse.h"
 #include "tests/released/postcards.h"

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "core/check/check.h"
-#include "core/faults/fault_rules.h"
+#include "core/run/faults/fault_rules.h"
+#include "core/search/check/check.h"
 
 namespace netsplit::check {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <utility>
 
-#include "core/maelstrom/shrink.h"
-#include "core/maelstrom/test_run.h"
+#include "core/programs/maelstrom/shrink.h"
+#include "core/programs/maelstrom/test_run.h"
 
 namespace netsplit::maelstrom::scripted {
 

@@ -92,31 +92,33 @@ std::string where(const Source& source, std::size_t line) {
 const std::vector<std::vector<std::string>>& floors() {
   static const std::vector<std::vector<std::string>> from_below = {
       {"core/base"},
-      {"core/trace", "core/platform"},
+      {"core/run/trace", "core/base/platform"},
       {"core/run"},
-      {"core/faults"},
+      {"core/run/faults"},
       {"core/sim", "core/history"},
-      {"core/protocols", "core/linearizability", "core/explorer", "core/transactions",
-       "core/recording", "core/activity", "core/explain"},
-      {"core/threads"},
-      {"core/check", "core/sweep", "core/workloads"},
-      {"core/scenario", "core/fuzz"},
+      {"core/protocols", "core/history/linearizability", "core/search/explorer",
+       "core/history/transactions", "core/programs/recording", "core/sim/activity", "core/explain"},
+      {"core/search/threads"},
+      {"core/search/check", "core/search/sweep", "core/history/workloads"},
+      {"core/scenario", "core/search/fuzz"},
       {"core/library"},
-      {"core/challenge"},
-      {"core/search"},
-      {"core/report", "core/picture", "core/script"},
+      {"core/library/challenge"},
+      {"core/verify"},
+      {"core/report", "core/report/picture", "core/script"},
       {"core/jobs", "core/script/engine", "core/script/interpreter", "core/script/wire"},
-      {"core/script/sandbox", "core/maelstrom"},
+      {"core/script/sandbox", "core/programs/maelstrom"},
       {"cli/process"},
       {"ui/text"},
       {"ui/toolkit"},
       {"ui/analysis"},
       {"ui/workspace"},
-      {"ui/network", "ui/space_time", "ui/history_chart", "ui/editor", "ui/views", "ui/sequence"},
+      {"ui/diagrams/network", "ui/diagrams/space_time", "ui/diagrams/history_chart", "ui/editor",
+       "ui/diagrams/views", "ui/diagrams/sequence"},
       {"ui/panels"},
-      {"ui/lesson", "ui/catalogue"},
-      {"ui/challenge", "ui/playground", "ui/lab", "ui/home", "ui/history"},
-      {"ui/design"},
+      {"ui/screens/lesson", "ui/screens/catalogue"},
+      {"ui/screens/challenge", "ui/screens/playground", "ui/screens/lab", "ui/screens/home",
+       "ui/screens/history"},
+      {"ui/screens/design"},
       {"ui"},
       {"ui/learn"},
       {"ui/desktop", "web", "cli"},
@@ -147,9 +149,9 @@ std::size_t floor_of(const std::string& folder) {
 // share work between them. The numbers of JavaScript are doubles, and its interpreter is not ours:
 // there tests/script holds the hash of a run against every build.
 bool decides_runs(const std::string& path) {
-  return path.starts_with("core/") && !path.starts_with("core/picture/") &&
-         !path.starts_with("core/threads/") && !path.starts_with("core/script/") &&
-         !path.starts_with("core/platform/");
+  return path.starts_with("core/") && !path.starts_with("core/report/picture/") &&
+         !path.starts_with("core/search/threads/") && !path.starts_with("core/script/") &&
+         !path.starts_with("core/base/platform/");
 }
 
 const std::regex include_pattern("^#include ([<\"])([^>\"]+)[>\"]");
@@ -207,16 +209,16 @@ TEST_CASE("sources: every file is in a folder that has its place, and includes p
 
 // A module is a header together with its source file. Other folders let a module's implementation
 // use helpers that include the module's header.
-TEST_CASE("sources: the modules of core/recording and core/platform form no dependency cycle") {
+TEST_CASE("sources: the modules of recordings and of the platform form no dependency cycle") {
   const auto module_of = [](const std::string& path) { return path.substr(0, path.rfind('.')); };
   std::map<std::string, std::set<std::string>> uses;
-  for (const char* folder : {"core/recording/", "core/platform/"}) {
+  for (const char* folder : {"core/programs/recording/", "core/base/platform/"}) {
     for_each_include(folder, [&](const Source& source, std::size_t, const std::string& name, bool) {
       if (name.starts_with(folder) && module_of(name) != module_of(source.path))
         uses[module_of(source.path)].insert(module_of(name));
     });
   }
-  REQUIRE(uses.contains("core/recording/recorded_run"));
+  REQUIRE(uses.contains("core/programs/recording/recorded_run"));
   // Repeatedly removing the modules that use no remaining module stops only at a cycle.
   const auto is_leaf = [&](const auto& entry) {
     return std::none_of(entry.second.begin(), entry.second.end(),
@@ -232,40 +234,40 @@ TEST_CASE("sources: the modules of core/recording and core/platform form no depe
 TEST_CASE("sources: only protocols and what judges their states see the simulator") {
   const std::set<std::string> inner = {"core/sim",
                                        "core/protocols",
-                                       "core/linearizability",
-                                       "core/check",
+                                       "core/history/linearizability",
+                                       "core/search/check",
                                        "core/script",
                                        "core/script/engine",
                                        "core/script/interpreter",
                                        "core/script/wire",
-                                       "core/fuzz",
-                                       "core/recording",
-                                       "core/activity",
+                                       "core/search/fuzz",
+                                       "core/programs/recording",
+                                       "core/sim/activity",
                                        "core/explain"};
   for_each_include(
       "", [&](const Source& source, std::size_t line, const std::string& name, bool quoted) {
         const std::string from = folder_of(source.path);
-        if (from.empty() || !quoted || !name.starts_with("core/sim/")) return;
+        if (from.empty() || !quoted || folder_of(name) != "core/sim") return;
         CHECK_MESSAGE(inner.contains(from), where(source, line));
       });
 }
 
-TEST_CASE("sources: only core/platform and the process tracer include the system's headers") {
+TEST_CASE("sources: only core/base/platform and the process tracer include the system's headers") {
   const std::regex system("(sys|linux|mach-o)/.*|(unistd|fcntl|pthread|spawn|windows|io)\\.h");
   for_each_include("", [&](const Source& source, std::size_t line, const std::string& name, bool) {
     const std::string folder = folder_of(source.path);
-    if (folder.empty() || folder == "core/platform" || folder == "cli/process") return;
+    if (folder.empty() || folder == "core/base/platform" || folder == "cli/process") return;
     if (source.path != "core/base/large_array.cpp")
       CHECK_MESSAGE(!std::regex_match(name, system), where(source, line));
     if (decides_runs(source.path))
-      CHECK_MESSAGE(!name.starts_with("core/platform/"), where(source, line));
+      CHECK_MESSAGE(!name.starts_with("core/base/platform/"), where(source, line));
   });
 }
 
 TEST_CASE("sources: of the window only the desktop's own files use threads") {
   for_each_include(
       "ui/", [](const Source& source, std::size_t line, const std::string& name, bool) {
-        const bool of_threads = name.starts_with("core/threads/") || name == "thread" ||
+        const bool of_threads = name.starts_with("core/search/threads/") || name == "thread" ||
                                 name == "mutex" || name == "atomic" || name == "condition_variable";
         if (of_threads) CHECK_MESSAGE(source.path.starts_with("ui/desktop/"), where(source, line));
       });
@@ -305,7 +307,7 @@ TEST_CASE(
 
 TEST_CASE("sources: what runs, checks and judges uses no third-party code") {
   const std::set<std::string> open = {"core/scenario", "core/library", "core/report",
-                                      "core/search",   "core/jobs",    "core/maelstrom"};
+                                      "core/verify",   "core/jobs",    "core/programs/maelstrom"};
   for_each_include("core/", [&](const Source& source, std::size_t line, const std::string& name,
                                 bool quoted) {
     if (!decides_runs(source.path) || open.contains(folder_of(source.path))) return;

@@ -1,13 +1,13 @@
 // Interchangeable nodes: exact counts, and the verdicts of a search without symmetry.
-#include "core/check/model/symmetry.h"
+#include "core/search/check/model/symmetry.h"
 
 #include <doctest/doctest.h>
 
 #include <set>
 
-#include "core/check/protocol_adapter.h"
-#include "core/check/run_check.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/protocol_adapter.h"
+#include "core/search/check/run_check.h"
 #include "tests/core/ballot.h"
 #include "tests/core/replicated_register.h"
 

@@ -1,6 +1,6 @@
 // Compares the timed model with a brute-force enumeration that steps the simulator's world through
 // every microsecond. The protocol is the lease lock, with a lease of a few microseconds.
-#include "core/check/timed/timed_model.h"
+#include "core/search/check/timed/timed_model.h"
 
 #include <doctest/doctest.h>
 
@@ -8,10 +8,10 @@
 #include <set>
 #include <vector>
 
-#include "core/check/counterexample/step_inputs.h"
-#include "core/check/run_check.h"
 #include "core/protocols/lease_lock.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/counterexample/step_inputs.h"
+#include "core/search/check/run_check.h"
 
 namespace netsplit::test::timed_model_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "core/trace/trace_difference.h"
+#include "core/run/trace/trace_difference.h"
 
 #include "support.h"
 

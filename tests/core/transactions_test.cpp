@@ -10,8 +10,8 @@
 
 #include "core/base/rng.h"
 #include "core/history/plain_text.h"
-#include "core/transactions/isolation_level.h"
-#include "core/transactions/transaction_judge.h"
+#include "core/history/transactions/isolation_level.h"
+#include "core/history/transactions/transaction_judge.h"
 
 namespace netsplit::test::transactions_test {
 

@@ -1,5 +1,5 @@
 // The set of fingerprints against the standard library's, and the table of recent ones.
-#include "core/explorer/visited_set.h"
+#include "core/search/explorer/visited_set.h"
 
 #include <doctest/doctest.h>
 

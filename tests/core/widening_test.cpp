@@ -7,12 +7,12 @@
 #include <set>
 #include <tuple>
 
-#include "core/check/near_runs.h"
-#include "core/check/protocol_adapter.h"
-#include "core/check/run_check.h"
-#include "core/check/smaller_bounds.h"
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/near_runs.h"
+#include "core/search/check/protocol_adapter.h"
+#include "core/search/check/run_check.h"
+#include "core/search/check/smaller_bounds.h"
 #include "tests/core/errands.h"
 #include "tests/core/relay.h"
 #include "tests/core/support.h"

@@ -1,8 +1,8 @@
 // A protocol's world as a model: against worlds that run, against its own script of a way, and what
 // is claimed of it.
-#include "core/check/counterexample/counterexample.h"
-#include "core/check/protocol_adapter.h"
-#include "core/check/run_check.h"
+#include "core/search/check/counterexample/counterexample.h"
+#include "core/search/check/protocol_adapter.h"
+#include "core/search/check/run_check.h"
 
 #include <doctest/doctest.h>
 

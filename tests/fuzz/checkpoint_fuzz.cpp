@@ -1,8 +1,8 @@
 // The reader of a check that was kept. The input is a list of hurts to a sound one, four bytes
 // each: three of a place, one that is laid over what stands there; where that is 0 the file ends at
 // the place. What was hurt is refused with a sentence, and what was not answers as before.
-#include "core/explorer/checkpoint.h"
 #include "core/library/library.h"
+#include "core/search/explorer/checkpoint.h"
 
 #include <algorithm>
 

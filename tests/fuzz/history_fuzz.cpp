@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "core/base/rng.h"
+#include "core/history/linearizability/history_from_file.h"
 #include "core/jobs/history_job.h"
-#include "core/linearizability/history_from_file.h"
 
 using namespace netsplit;
 using namespace netsplit::check;

@@ -18,7 +18,7 @@
 #include <memory>
 #include <thread>
 
-#include "core/maelstrom/json.h"
+#include "core/programs/maelstrom/json.h"
 
 namespace {
 

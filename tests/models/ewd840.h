@@ -3,7 +3,7 @@
 // EWD840 of the TLA+ examples).
 #pragma once
 
-#include "core/explorer/model.h"
+#include "core/search/explorer/model.h"
 
 namespace netsplit::models {
 

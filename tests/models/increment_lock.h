@@ -4,7 +4,7 @@
 
 #include <array>
 
-#include "core/explorer/model.h"
+#include "core/search/explorer/model.h"
 
 namespace netsplit::models {
 

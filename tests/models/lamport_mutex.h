@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "core/explorer/model.h"
+#include "core/search/explorer/model.h"
 
 namespace netsplit::models {
 

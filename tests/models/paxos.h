@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/explorer/model.h"
+#include "core/search/explorer/model.h"
 
 namespace netsplit::models {
 

@@ -5,7 +5,7 @@
 // has sent.
 #pragma once
 
-#include "core/explorer/model.h"
+#include "core/search/explorer/model.h"
 
 namespace netsplit::models {
 

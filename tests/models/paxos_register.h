@@ -8,7 +8,7 @@
 #include <array>
 #include <cstdint>
 
-#include "core/explorer/model.h"
+#include "core/search/explorer/model.h"
 
 namespace netsplit::models {
 

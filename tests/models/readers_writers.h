@@ -2,7 +2,7 @@
 // ReadersWriters.
 #pragma once
 
-#include "core/explorer/model.h"
+#include "core/search/explorer/model.h"
 
 namespace netsplit::models {
 

@@ -2,7 +2,7 @@
 // ("Consensus on transaction commit", ACM TODS 31(1), 2006; module TCommit of the TLA+ examples).
 #pragma once
 
-#include "core/explorer/model.h"
+#include "core/search/explorer/model.h"
 
 namespace netsplit::models {
 

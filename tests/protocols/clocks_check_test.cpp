@@ -2,8 +2,8 @@
 // none of them; it counts what two processes can do.
 #include "core/protocols/clocks.h"
 
-#include "core/check/check.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/check.h"
 #include "tests/core/support.h"
 
 namespace netsplit::test::clocks_check_test {

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "core/scenario/registry.h"
 #include "tests/protocols/trial.h"
 

@@ -1,7 +1,7 @@
 // Transfers between groups: half of one is lost without commit on top, and none with it; seeds of
 // faults, and every interleaving of a small setup.
 #include "core/protocols/group_transfer.h"
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "tests/protocols/moved_faults.h"
 #include "tests/protocols/trial.h"
 

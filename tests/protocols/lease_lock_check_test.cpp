@@ -1,8 +1,8 @@
 // The lease lock, explored: two clients that write once each, in every order and at any speed.
-#include "core/check/check.h"
 #include "core/protocols/lease_lock.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/check.h"
 #include "tests/core/support.h"
 
 namespace netsplit::test::lease_lock_check_test {

@@ -1,6 +1,6 @@
 // Multi-Paxos: the stories of the scenarios, seeds of faults, every interleaving of small setups,
 // also with servers that are asked again after a crash, and the twins that are caught.
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "tests/protocols/moved_faults.h"
 #include "tests/protocols/trial.h"
 

@@ -2,7 +2,7 @@
 // run of a small setup, and seeds.
 #include <algorithm>
 
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "tests/protocols/trial.h"
 
 namespace netsplit::test::partitioned_log_test {

@@ -1,6 +1,6 @@
 // Paxos: the stories of the library, every interleaving of small setups, also with processes that
 // are asked again after a crash, seeds under faults, and the twins that are caught.
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "tests/protocols/moved_faults.h"
 #include "tests/protocols/trial.h"
 

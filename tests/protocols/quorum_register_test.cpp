@@ -1,6 +1,6 @@
 // Quorums: what each choice of R, W and of the reader's last step promises, by stories, by seeds of
 // faults, and in every interleaving of small setups.
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "tests/protocols/remedy_trials.h"
 #include "tests/protocols/trial.h"
 

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "core/report/run_report.h"
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "core/scenario/registry.h"
 #include "tests/protocols/raft_churn.h"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "tests/protocols/raft_churn.h"
 
 namespace netsplit::test::raft_thesis_test {

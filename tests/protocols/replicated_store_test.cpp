@@ -2,7 +2,7 @@
 // stories, by seeds of faults, and in every interleaving of small setups. And the types that merge.
 #include "core/base/mergeable.h"
 
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "tests/protocols/remedy_trials.h"
 #include "tests/protocols/trial.h"
 

@@ -6,7 +6,7 @@
 #include "core/report/run_report.h"
 #include "core/report/sweep_report.h"
 #include "core/scenario/registry.h"
-#include "core/sweep/sweep.h"
+#include "core/search/sweep/sweep.h"
 
 namespace netsplit::test {
 

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/check/check.h"
 #include "core/scenario/scenario.h"
-#include "core/sweep/fault_injection.h"
+#include "core/search/check/check.h"
+#include "core/search/sweep/fault_injection.h"
 #include "tests/core/support.h"
 
 namespace netsplit::test {

@@ -1,11 +1,11 @@
 // The library, explored a little: what a check says of a scenario can be shown.
 #include <doctest/doctest.h>
 
-#include "core/check/model/world_model.h"
 #include "core/library/library.h"
 #include "core/report/check_report.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/model/world_model.h"
 
 namespace netsplit::test::check_test {
 

@@ -1,5 +1,5 @@
 // The verdict that follows from each kind of evidence.
-#include "core/search/evidence.h"
+#include "core/verify/evidence.h"
 
 #include <doctest/doctest.h>
 

@@ -1,6 +1,6 @@
 // Faults drawn from a seed: all kinds occur, each run is an ordinary scenario, and at its end
 // everything is healed.
-#include "core/sweep/fault_injection.h"
+#include "core/search/sweep/fault_injection.h"
 #include "core/library/library.h"
 
 #include <doctest/doctest.h>

@@ -8,7 +8,7 @@
 #include "core/library/library.h"
 #include "core/library/share_link.h"
 #include "core/scenario/scenario.h"
-#include "core/sweep/fault_injection.h"
+#include "core/search/sweep/fault_injection.h"
 #include "tests/scenarios/pack_share_link.h"
 
 namespace netsplit::test::fault_model_test {

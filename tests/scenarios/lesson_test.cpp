@@ -6,8 +6,8 @@
 #include "core/library/library.h"
 #include "core/report/run_report.h"
 #include "core/run/timeline.h"
-#include "core/scenario/lesson.h"
-#include "core/scenario/lesson_reader.h"
+#include "core/scenario/lessons/lesson.h"
+#include "core/scenario/lessons/lesson_reader.h"
 #include "core/scenario/registry.h"
 #include "tests/scenarios/released_lesson.h"
 

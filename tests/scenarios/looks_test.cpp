@@ -10,7 +10,7 @@
 #include "../core/support.h"
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
-#include "core/sweep/fault_injection.h"
+#include "core/search/sweep/fault_injection.h"
 #include "tests/scenarios/long_run.h"
 
 namespace netsplit::test::looks_test {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/base/hash.h"
-#include "core/challenge/from_run.h"
+#include "core/library/challenge/from_run.h"
 #include "core/library/library.h"
 #include "core/report/run_report.h"
 #include "core/run/generator_switch.h"

@@ -11,7 +11,7 @@
 
 #include "core/library/share_link.h"
 #include "core/scenario/registry.h"
-#include "core/sweep/sweep.h"
+#include "core/search/sweep/sweep.h"
 
 namespace netsplit::test::random_requests_test {
 namespace {

@@ -11,8 +11,8 @@
 #include "core/library/library.h"
 #include "core/report/compare.h"
 #include "core/scenario/registry.h"
-#include "core/search/found_scenario.h"
-#include "core/sweep/sweep.h"
+#include "core/search/sweep/sweep.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::test::remedies_test {
 namespace {

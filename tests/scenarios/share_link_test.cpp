@@ -3,8 +3,8 @@
 #include "core/base/encode.h"
 #include "core/library/library.h"
 #include "core/library/share_link.h"
+#include "core/run/trace/prefix_hashes.h"
 #include "core/scenario/registry.h"
-#include "core/trace/prefix_hashes.h"
 #include "pack_share_link.h"
 #include "random_scenario.h"
 

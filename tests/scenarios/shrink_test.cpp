@@ -1,5 +1,5 @@
 // From a run that violates a property to a smallest one.
-#include "core/sweep/shrink.h"
+#include "core/search/sweep/shrink.h"
 #include "core/library/library.h"
 
 #include <doctest/doctest.h>

@@ -1,4 +1,5 @@
-// The variants of each small setup in core/search/checking_setups.json, for its test and benchmark.
+// The variants of each small setup in core/verify/drivers/checking_setups.json, for its test and
+// benchmark.
 #pragma once
 
 #include <algorithm>
@@ -8,8 +9,8 @@
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
-#include "core/search/check_search.h"
-#include "core/search/checking_setup.h"
+#include "core/verify/drivers/check_search.h"
+#include "core/verify/drivers/checking_setup.h"
 
 namespace netsplit::test {
 

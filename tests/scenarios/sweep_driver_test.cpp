@@ -1,5 +1,5 @@
 // The cases of the sweep driver that a signal or a full disk cannot trigger reproducibly.
-#include "core/search/sweep_driver.h"
+#include "core/verify/drivers/sweep_driver.h"
 
 #include <doctest/doctest.h>
 

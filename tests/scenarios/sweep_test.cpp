@@ -1,6 +1,6 @@
 // Seed after seed under faults: what holds, what is caught, and that whoever opens a link of a
 // failing seed sees the same.
-#include "core/sweep/sweep.h"
+#include "core/search/sweep/sweep.h"
 #include "core/library/library.h"
 
 #include <doctest/doctest.h>
@@ -10,7 +10,7 @@
 #include "../core/support.h"
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
-#include "core/search/found_scenario.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::test::sweep_test {
 namespace {

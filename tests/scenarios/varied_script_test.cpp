@@ -1,6 +1,6 @@
 // A script's own faults at other times: drawn from the seed, in an order that makes sense, and an
 // ordinary script.
-#include "core/sweep/varied_script.h"
+#include "core/search/sweep/varied_script.h"
 #include "core/library/library.h"
 
 #include <doctest/doctest.h>
@@ -9,8 +9,8 @@
 
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
-#include "core/search/found_scenario.h"
-#include "core/sweep/sweep.h"
+#include "core/search/sweep/sweep.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::test::varied_script_test {
 namespace {

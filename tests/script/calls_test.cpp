@@ -5,10 +5,10 @@
 #include <string>
 #include <string_view>
 
-#include "core/check/check.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/engine/script_protocols.h"
+#include "core/search/check/check.h"
 #include "tests/script/small_world.h"
 
 namespace netsplit::script::test::calls_test {

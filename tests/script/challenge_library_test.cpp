@@ -3,9 +3,9 @@
 #include <set>
 #include <string>
 
-#include "core/challenge/solver.h"
+#include "core/library/challenge/solver.h"
 #include "core/library/course.h"
-#include "core/search/challenge_grade.h"
+#include "core/verify/grading/challenge_grade.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::challenge_library_test {

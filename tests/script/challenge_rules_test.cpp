@@ -1,13 +1,13 @@
 // The rules of challenges: honest attempts are graded, and attempts to cheat are rejected.
 #include <string>
 
-#include "core/challenge/editable_code.h"
-#include "core/challenge/from_run.h"
-#include "core/challenge/solver.h"
+#include "core/library/challenge/editable_code.h"
+#include "core/library/challenge/from_run.h"
+#include "core/library/challenge/solver.h"
 #include "core/library/share_link.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/scenario_json.h"
-#include "core/search/challenge_grade.h"
+#include "core/verify/grading/challenge_grade.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::challenge_rules_test {

@@ -9,14 +9,14 @@
 #include <string>
 #include <vector>
 
-#include "core/activity/activity.h"
-#include "core/check/fault_bounds.h"
-#include "core/check/run_check.h"
-#include "core/faults/fault_entries.h"
-#include "core/fuzz/single_faults.h"
+#include "core/run/faults/fault_entries.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario.h"
 #include "core/script/engine/script_protocols.h"
+#include "core/search/check/fault_bounds.h"
+#include "core/search/check/run_check.h"
+#include "core/search/fuzz/single_faults.h"
+#include "core/sim/activity/activity.h"
 #include "tests/script/generated_design.h"
 #include "tests/script/reduction_witnesses.h"
 

@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "core/fuzz/fuzzer.h"
 #include "core/run/random_requests.h"
 #include "core/scenario/registry.h"
-#include "core/sweep/sweep.h"
+#include "core/search/fuzz/fuzzer.h"
+#include "core/search/sweep/sweep.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::disk_faults_test {

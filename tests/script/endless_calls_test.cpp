@@ -5,7 +5,7 @@
 
 #include "core/run/faulty_property.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/headless_run.h"
+#include "core/verify/drivers/headless_run.h"
 
 namespace netsplit::test::endless_calls_test {
 namespace {

@@ -9,7 +9,7 @@
 #include "core/library/search.h"
 #include "core/library/share_link.h"
 #include "core/report/run_report.h"
-#include "core/scenario/lesson_reader.h"
+#include "core/scenario/lessons/lesson_reader.h"
 #include "tests/golden/script_hashes.h"
 
 namespace netsplit::test::experiments_test {

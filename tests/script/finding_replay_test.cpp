@@ -1,6 +1,6 @@
 // What a finding needs and what an edit does to it, for the designs in tests/designs/corpus.
 #ifndef __EMSCRIPTEN__
-#include "core/search/finding_replay.h"
+#include "core/verify/findings/finding_replay.h"
 
 #include <doctest/doctest.h>
 
@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "core/base/names.h"
-#include "core/faults/fault_entries.h"
-#include "core/fuzz/shrink_finding.h"
+#include "core/run/faults/fault_entries.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/needed_faults.h"
-#include "core/search/verify.h"
+#include "core/search/fuzz/shrink_finding.h"
+#include "core/verify/findings/needed_faults.h"
+#include "core/verify/verify.h"
 
 namespace netsplit::test::finding_replay_test {
 namespace {

@@ -1,6 +1,6 @@
 // The fuzzer finds bugs that no schedule points to, stays inside the fault model, and is
 // reproducible.
-#include "core/fuzz/fuzzer.h"
+#include "core/search/fuzz/fuzzer.h"
 
 #include <algorithm>
 #include <string>

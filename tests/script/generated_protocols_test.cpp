@@ -9,8 +9,8 @@
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/found_scenario.h"
-#include "core/sweep/sweep.h"
+#include "core/search/sweep/sweep.h"
+#include "core/verify/findings/found_scenario.h"
 
 namespace netsplit::test::generated_protocols_test {
 namespace {

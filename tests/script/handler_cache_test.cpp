@@ -13,8 +13,8 @@
 #include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
 #include "core/script/engine/script_protocols.h"
+#include "core/search/threads/probe.h"
 #include "core/sim/world_base.h"
-#include "core/threads/probe.h"
 
 namespace netsplit::test::handler_cache_test {
 namespace {

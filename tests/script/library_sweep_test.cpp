@@ -6,8 +6,8 @@
 
 #include "core/report/check_report.h"
 #include "core/scenario/registry.h"
-#include "core/search/found_scenario.h"
-#include "core/sweep/sweep.h"
+#include "core/search/sweep/sweep.h"
+#include "core/verify/findings/found_scenario.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::library_sweep_test {

@@ -9,7 +9,7 @@
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/verify.h"
+#include "core/verify/verify.h"
 #include "tests/script/reduction_witnesses.h"
 
 namespace netsplit::test::proof_audit_test {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/check/check.h"
+#include "core/search/check/check.h"
 #include "tests/script/generated_design.h"
 
 namespace netsplit::test {

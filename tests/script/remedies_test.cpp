@@ -8,8 +8,8 @@
 #include "core/report/run_report.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
-#include "core/search/found_scenario.h"
-#include "core/sweep/sweep.h"
+#include "core/search/sweep/sweep.h"
+#include "core/verify/findings/found_scenario.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::script_remedies_test {

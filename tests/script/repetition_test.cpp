@@ -1,17 +1,17 @@
 // Liveness beside a polling loop is decided in few steps, and skipping changes no verdict.
-#include "core/activity/repetition.h"
+#include "core/sim/activity/repetition.h"
 
 #include <doctest/doctest.h>
 
 #include <memory>
 #include <string>
 
-#include "core/activity/recovery.h"
-#include "core/fuzz/shrink_finding.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/sweep/fault_injection.h"
+#include "core/search/fuzz/shrink_finding.h"
+#include "core/search/sweep/fault_injection.h"
+#include "core/sim/activity/recovery.h"
 
 namespace netsplit::test::repetition_test {
 namespace {

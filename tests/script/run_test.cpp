@@ -4,12 +4,12 @@
 #include <memory>
 #include <string>
 
-#include "core/check/check.h"
 #include "core/library/share_link.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
 #include "core/script/engine/script_protocols.h"
+#include "core/search/check/check.h"
 
 namespace netsplit::script::test::run_test {
 namespace {

@@ -13,7 +13,7 @@
 #include <functional>
 #include <thread>
 
-#include "core/platform/platform.h"
+#include "core/base/platform/platform.h"
 #include "core/script/sandbox/call_cache.h"
 #include "core/script/sandbox/child_channel.h"
 #include "core/script/sandbox/untrusted_interpreter.h"

@@ -1,12 +1,12 @@
 // Every phase of a search obeys the deadline, the memory budget and cancellation.
-#include "core/explorer/search_control.h"
+#include "core/search/explorer/search_control.h"
 
 #include <memory>
 
-#include "core/search/check_search.h"
-#include "core/search/fuzz_search.h"
-#include "core/search/sweep_plan.h"
-#include "core/search/verify.h"
+#include "core/verify/drivers/check_search.h"
+#include "core/verify/drivers/fuzz_search.h"
+#include "core/verify/drivers/sweep_plan.h"
+#include "core/verify/verify.h"
 #include "tests/scenarios/hidden_bugs.h"
 #include "tests/script/experiments.h"
 

@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "core/search/check_search.h"
+#include "core/verify/drivers/check_search.h"
 #include "tests/script/experiments.h"
 
 namespace netsplit::test::small_setups_test {

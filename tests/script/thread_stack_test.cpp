@@ -1,7 +1,7 @@
 // A script can reach the interpreter's stack limit on any of our threads, even where the system's
 // default stack is smaller than that limit.
 #ifndef __EMSCRIPTEN__
-#include "core/threads/thread.h"
+#include "core/search/threads/thread.h"
 #include "tests/script/small_world.h"
 
 namespace netsplit::script::test::thread_stack_test {

@@ -4,12 +4,12 @@
 
 #include <string>
 
-#include "core/check/counterexample/paced_run.h"
-#include "core/fuzz/shrink_finding.h"
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/check_search.h"
+#include "core/search/check/counterexample/paced_run.h"
+#include "core/search/fuzz/shrink_finding.h"
+#include "core/verify/drivers/check_search.h"
 
 namespace netsplit::test::timed_reductions_test {
 namespace {

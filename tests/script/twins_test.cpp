@@ -10,12 +10,12 @@
 
 #include "core/library/library.h"
 #include "core/library/share_link.h"
-#include "core/scenario/highlights.h"
-#include "core/scenario/lesson_reader.h"
+#include "core/scenario/lessons/highlights.h"
+#include "core/scenario/lessons/lesson_reader.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/sweep/fault_injection.h"
+#include "core/search/sweep/fault_injection.h"
 #include "tests/protocols/raft_churn.h"
 #include "tests/script/twin.h"
 

@@ -5,7 +5,7 @@
 
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/check_search.h"
+#include "core/verify/drivers/check_search.h"
 
 namespace netsplit::test::untracked_values_test {
 namespace {

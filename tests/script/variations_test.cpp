@@ -12,8 +12,8 @@
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/finding_replay.h"
-#include "core/search/verify.h"
+#include "core/verify/findings/finding_replay.h"
+#include "core/verify/verify.h"
 
 namespace netsplit::test::variations_test {
 namespace {

@@ -11,10 +11,10 @@
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
-#include "core/search/check_search.h"
-#include "core/search/fuzz_search.h"
-#include "core/search/verify.h"
-#include "core/search/verify_findings.h"
+#include "core/verify/drivers/check_search.h"
+#include "core/verify/drivers/fuzz_search.h"
+#include "core/verify/verify.h"
+#include "core/verify/verify_findings.h"
 #include "tests/scenarios/hidden_bugs.h"
 
 namespace netsplit::test::verify_generated_test {

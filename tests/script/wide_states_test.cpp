@@ -3,10 +3,10 @@
 
 #include <string>
 
-#include "core/check/run_check.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario.h"
 #include "core/script/engine/script_protocols.h"
+#include "core/search/check/run_check.h"
 
 namespace netsplit::test::wide_states_test {
 namespace {

@@ -12,7 +12,7 @@
 #include "core/library/topics.h"
 #include "core/scenario/registry.h"
 #include "tests/ui/harness.h"
-#include "ui/catalogue/catalogue_topics.h"
+#include "ui/screens/catalogue/catalogue_topics.h"
 #include "ui/workspace/saved_session.h"
 #include "ui/workspace/workspace.h"
 

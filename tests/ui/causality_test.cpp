@@ -7,7 +7,7 @@
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
 #include "ui/analysis/causal_cone.h"
-#include "ui/space_time/hidden_paths.h"
+#include "ui/diagrams/space_time/hidden_paths.h"
 
 namespace netsplit::ui::causality_test {
 namespace {

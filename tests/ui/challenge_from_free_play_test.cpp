@@ -1,8 +1,8 @@
 // A challenge that is made from free play, whose run lasts for minutes.
 #include <doctest/doctest.h>
 
-#include "core/challenge/from_run.h"
-#include "core/challenge/rules.h"
+#include "core/library/challenge/from_run.h"
+#include "core/library/challenge/rules.h"
 #include "core/scenario/registry.h"
 #include "ui/workspace/free_play.h"
 

@@ -5,13 +5,13 @@
 #include <map>
 #include <set>
 
-#include "core/challenge/rules.h"
+#include "core/library/challenge/rules.h"
 #include "core/library/challenge_map.h"
 #include "core/library/share_link.h"
 #include "core/scenario/registry.h"
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
-#include "ui/challenge/rules_and_reasons.h"
+#include "ui/screens/challenge/rules_and_reasons.h"
 #include "ui/workspace/jobs_at_once.h"
 #include "ui/workspace/saved_session.h"
 #include "ui/workspace/workspace.h"

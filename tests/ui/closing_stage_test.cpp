@@ -26,7 +26,7 @@
 
 #include "core/library/course.h"
 #include "core/library/library.h"
-#include "core/scenario/remedy_trial.h"
+#include "core/scenario/playgrounds/remedy_trial.h"
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
 #include "ui/analysis/shown_violation.h"

@@ -1,5 +1,5 @@
 // The lessons of "Designs that failed", played with the mouse.
-#include "core/scenario/design_lesson.h"
+#include "core/scenario/lessons/design_lesson.h"
 
 #include <doctest/doctest.h>
 
@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "core/challenge/editable_code.h"
-#include "core/challenge/rules.h"
+#include "core/library/challenge/editable_code.h"
+#include "core/library/challenge/rules.h"
 #include "core/library/challenge_map.h"
 #include "core/report/run_report.h"
-#include "core/scenario/lesson_reader.h"
+#include "core/scenario/lessons/lesson_reader.h"
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
 

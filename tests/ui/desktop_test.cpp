@@ -1,6 +1,6 @@
 // The desktop app's files, questions and settings, with real files but without a window system.
 #include "ui/desktop/desktop.h"
-#include "core/platform/files.h"
+#include "core/base/platform/files.h"
 
 #include <doctest/doctest.h>
 

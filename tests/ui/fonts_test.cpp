@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "core/library/embedded.h"
-#include "core/picture/fonts_embedded.h"
+#include "core/report/picture/fonts_embedded.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui::fonts_test {

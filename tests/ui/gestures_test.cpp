@@ -9,7 +9,7 @@
 
 #include "core/library/library.h"
 #include "tests/ui/harness.h"
-#include "ui/network/offers.h"
+#include "ui/diagrams/network/offers.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui::gestures_test {

@@ -1,7 +1,7 @@
 // The picture of a judged history: that it is XML, that nothing is missing from it, and that what
 // stands in it does not overlap.
 #include "tests/core/read_history.h"
-#include "ui/history_chart/picture.h"
+#include "ui/diagrams/history_chart/picture.h"
 
 #include <doctest/doctest.h>
 
@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/base/rng.h"
-#include "core/linearizability/history_from_file.h"
+#include "core/history/linearizability/history_from_file.h"
 #include "ui/run_picture.h"
 #include "ui/toolkit/surface.h"
 

@@ -4,7 +4,7 @@
 #include "core/jobs/job.h"
 #include "core/library/library.h"
 #include "tests/ui/harness.h"
-#include "ui/history/open_history.h"
+#include "ui/screens/history/open_history.h"
 #include "ui/workspace/jobs_at_once.h"
 
 namespace netsplit::ui::history_test {

@@ -6,14 +6,14 @@
 #include <string_view>
 
 #include "core/library/library.h"
-#include "core/scenario/lesson_reader.h"
-#include "ui/lab/lab_screen.h"
-#include "ui/lesson/lesson_screen.h"
-#include "ui/lesson/reference_runs.h"
-#include "ui/network/drawing.h"
+#include "core/scenario/lessons/lesson_reader.h"
+#include "ui/diagrams/network/drawing.h"
+#include "ui/diagrams/space_time/drawing.h"
+#include "ui/diagrams/views/stage.h"
 #include "ui/run_picture.h"
-#include "ui/space_time/drawing.h"
-#include "ui/views/stage.h"
+#include "ui/screens/lab/lab_screen.h"
+#include "ui/screens/lesson/lesson_screen.h"
+#include "ui/screens/lesson/reference_runs.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::lesson_stage_test {

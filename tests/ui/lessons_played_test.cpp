@@ -8,9 +8,9 @@
 
 #include "core/library/library.h"
 #include "core/run/timeline.h"
-#include "core/scenario/design_lesson.h"
-#include "core/scenario/lesson.h"
-#include "core/scenario/lesson_reader.h"
+#include "core/scenario/lessons/design_lesson.h"
+#include "core/scenario/lessons/lesson.h"
+#include "core/scenario/lessons/lesson_reader.h"
 #include "core/scenario/registry.h"
 #include "harness.h"
 #include "tests/script/experiments.h"

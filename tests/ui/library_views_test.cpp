@@ -9,7 +9,7 @@
 
 #include "core/report/compare.h"
 #include "core/scenario/registry.h"
-#include "core/sweep/fault_injection.h"
+#include "core/search/sweep/fault_injection.h"
 #include "tests/script/experiments.h"
 #include "ui/analysis/run_views.h"
 #include "ui/analysis/snapshot.h"

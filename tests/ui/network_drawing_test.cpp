@@ -9,8 +9,8 @@
 
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
-#include "ui/network/drawing.h"
-#include "ui/network/layout.h"
+#include "ui/diagrams/network/drawing.h"
+#include "ui/diagrams/network/layout.h"
 #include "ui/run_picture.h"
 #include "ui/toolkit/cells.h"
 #include "ui/workspace/workspace.h"

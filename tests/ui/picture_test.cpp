@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/library/library.h"
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 #include "core/scenario/registry.h"
 #include "tests/ui/harness.h"
 #include "ui/run_picture.h"

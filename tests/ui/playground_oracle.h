@@ -1,5 +1,5 @@
 // Checks what a playground's panel says against the run itself. The oracle reads the panel from the
-// window's mirror and the truth from the simulator, and shares no code with ui/playground.
+// window's mirror and the truth from the simulator, and shares no code with ui/screens/playground.
 #pragma once
 
 #include <algorithm>

@@ -11,12 +11,12 @@
 
 #include "core/library/library.h"
 #include "core/run/generator_switch.h"
-#include "core/scenario/remedy.h"
-#include "core/scenario/remedy_trial.h"
+#include "core/scenario/playgrounds/remedy.h"
+#include "core/scenario/playgrounds/remedy_trial.h"
+#include "ui/diagrams/views/stage.h"
 #include "ui/run_picture.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/views/stage.h"
 
 namespace netsplit::ui::playground_pictures_test {
 namespace {

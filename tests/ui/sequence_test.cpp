@@ -4,9 +4,9 @@
 #include <string>
 
 #include "core/library/library.h"
-#include "core/search/found_scenario.h"
+#include "core/verify/findings/found_scenario.h"
 #include "tests/ui/harness.h"
-#include "ui/sequence/sequence_layout.h"
+#include "ui/diagrams/sequence/sequence_layout.h"
 
 namespace netsplit::ui::sequence_test {
 namespace {

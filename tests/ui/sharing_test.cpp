@@ -10,7 +10,7 @@
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
 #include "core/scenario/script_file.h"
-#include "core/search/found_scenario.h"
+#include "core/verify/findings/found_scenario.h"
 #include "tests/ui/browser_tab.h"
 #include "tests/ui/playground_play.h"
 #include "ui/learn/learn_pages.h"

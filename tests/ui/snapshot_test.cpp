@@ -5,7 +5,7 @@
 
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
-#include "ui/network/spoken_links.h"
+#include "ui/diagrams/network/spoken_links.h"
 
 namespace netsplit::ui::moment_test {
 namespace {

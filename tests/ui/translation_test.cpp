@@ -1,7 +1,7 @@
 // What the window tells of experiments and protocols is told in German too. Whoever adds an
 // experiment reads here which lines ui/text/german lacks.
 #include "ui/text/translation.h"
-#include "core/recording/recording.h"
+#include "core/programs/recording/recording.h"
 
 #include <doctest/doctest.h>
 
@@ -16,13 +16,13 @@
 #include "core/library/library.h"
 #include "core/library/topics.h"
 #include "core/run/timeline.h"
-#include "core/scenario/challenge.h"
+#include "core/scenario/challenges/challenge.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
 #include "core/script/embedded_texts.h"
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
-#include "ui/challenge/rules_and_reasons.h"
+#include "ui/screens/challenge/rules_and_reasons.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui::translation_test {

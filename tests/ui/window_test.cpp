@@ -6,9 +6,9 @@
 #include "core/base/hash.h"
 #include "core/library/library.h"
 #include "core/library/share_link.h"
+#include "core/run/trace/prefix_hashes.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
-#include "core/trace/prefix_hashes.h"
 #include "tests/ui/harness.h"
 #include "ui/toolkit/draw.h"
 

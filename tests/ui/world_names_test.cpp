@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/picture/lettering.h"
+#include "core/report/picture/lettering.h"
 #include "harness.h"
 #include "ui/run_picture.h"
 #include "ui/toolkit/draw.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/run/timeline.h"
-#include "core/trace/trace_difference.h"
+#include "core/run/trace/trace_difference.h"
 
 namespace netsplit::ui {
 

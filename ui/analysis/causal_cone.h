@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/trace/trace.h"
+#include "core/run/trace/trace.h"
 
 namespace netsplit::ui {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "core/run/session.h"
-#include "core/scenario/lesson_step.h"
+#include "core/scenario/lessons/lesson_step.h"
 #include "ui/analysis/message_label.h"
 
 namespace netsplit::ui {

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "core/scenario/meters.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/search/check_search.h"
+#include "core/verify/drivers/check_search.h"
 
 namespace netsplit::ui {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/recording/recording.h"
+#include "core/programs/recording/recording.h"
 #include "ui/analysis/lesson_detail.h"
 #include "ui/analysis/node_summary.h"
 #include "ui/text/translation.h"

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/run/timeline.h"
-#include "core/scenario/lesson_step.h"
+#include "core/scenario/lessons/lesson_step.h"
 #include "ui/analysis/islands.h"
 #include "ui/analysis/message_label.h"
 #include "ui/analysis/talking_roles.h"

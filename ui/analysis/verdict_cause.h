@@ -9,7 +9,7 @@
 
 #include "core/run/session.h"
 #include "core/run/timeline.h"
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 
 namespace netsplit::ui {
 

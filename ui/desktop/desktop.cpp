@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/platform/platform.h"
+#include "core/base/platform/platform.h"
 #include "core/script/embedded_texts.h"
 #include "ui/desktop/followed_file.h"
 #include "ui/text/strings.h"

@@ -5,13 +5,13 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/platform/files.h"
 #include "core/library/library.h"
 #include "core/library/share_link.h"
-#include "core/platform/files.h"
 #include "core/scenario/script_file.h"
 #include "core/script/sandbox/sandbox.h"
 #include "ui/desktop/unsaved_work.h"
-#include "ui/history/open_history.h"
+#include "ui/screens/history/open_history.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/workspace.h"

@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "core/platform/files.h"
+#include "core/base/platform/files.h"
 #include "ui/desktop/followed_file.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

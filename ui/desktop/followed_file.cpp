@@ -4,7 +4,7 @@
 #include <system_error>
 #include <utility>
 
-#include "core/platform/files.h"
+#include "core/base/platform/files.h"
 #include "core/report/judged_history.h"
 #include "core/scenario/script_file.h"
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "core/base/platform/watched_files.h"
 #include "core/base/result.h"
-#include "core/platform/watched_files.h"
 
 namespace netsplit::ui {
 

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "core/jobs/job.h"
-#include "core/threads/thread.h"
-#include "core/threads/threads.h"
+#include "core/search/threads/thread.h"
+#include "core/search/threads/threads.h"
 
 namespace netsplit::ui {
 namespace {

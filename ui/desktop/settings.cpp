@@ -5,7 +5,7 @@
 #include <system_error>
 #include <utility>
 
-#include "core/platform/files.h"
+#include "core/base/platform/files.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/saved_session.h"
 

@@ -4,7 +4,7 @@
 #include <tuple>
 #include <utility>
 
-#include "core/scenario/lesson.h"
+#include "core/scenario/lessons/lesson.h"
 #include "ui/editor/editor.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/lesson_edit.h"

@@ -10,8 +10,8 @@
 #include "ui/learn/html.h"
 #include "ui/learn/practice_links.h"
 #include "ui/learn/step_pictures.h"
-#include "ui/lesson/evidence.h"
-#include "ui/lesson/lesson_guide.h"
+#include "ui/screens/lesson/evidence.h"
+#include "ui/screens/lesson/lesson_guide.h"
 
 namespace netsplit::ui {
 namespace {

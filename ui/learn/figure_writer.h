@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 
 namespace netsplit::ui {
 

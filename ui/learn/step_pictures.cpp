@@ -5,11 +5,11 @@
 #include <utility>
 #include <vector>
 
-#include "ui/lesson/design_stage.h"
-#include "ui/network/drawing.h"
-#include "ui/space_time/drawing.h"
-#include "ui/views/stage.h"
-#include "ui/views/step_views.h"
+#include "ui/diagrams/network/drawing.h"
+#include "ui/diagrams/space_time/drawing.h"
+#include "ui/diagrams/views/stage.h"
+#include "ui/diagrams/views/step_views.h"
+#include "ui/screens/lesson/design_stage.h"
 
 namespace netsplit::ui {
 namespace {

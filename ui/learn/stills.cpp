@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "ui/app.h"
-#include "ui/playground/playground_screen.h"
-#include "ui/playground/story_figure.h"
 #include "ui/run_picture.h"
 #include "ui/screen_picture.h"
+#include "ui/screens/playground/playground_screen.h"
+#include "ui/screens/playground/story_figure.h"
 #include "ui/workspace/jobs_at_once.h"
 
 namespace netsplit::ui {

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 
 namespace netsplit::ui {
 

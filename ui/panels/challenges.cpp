@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/challenge/from_run.h"
+#include "core/library/challenge/from_run.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {

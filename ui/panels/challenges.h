@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "core/scenario/challenge.h"
+#include "core/scenario/challenges/challenge.h"
 #include "ui/toolkit/inputs.h"
 #include "ui/workspace/workspace.h"
 

@@ -5,8 +5,8 @@
 #include <map>
 
 #include "core/scenario/meters.h"
-#include "ui/history_chart/drawing.h"
-#include "ui/network/lesson_highlight.h"
+#include "ui/diagrams/history_chart/drawing.h"
+#include "ui/diagrams/network/lesson_highlight.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

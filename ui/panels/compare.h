@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/report/compare.h"
-#include "ui/network/canvas.h"
-#include "ui/views/view_drawing.h"
+#include "ui/diagrams/network/canvas.h"
+#include "ui/diagrams/views/view_drawing.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/network/lesson_highlight.h"
+#include "ui/diagrams/network/lesson_highlight.h"
 #include "ui/panels/compare.h"
 #include "ui/text/strings.h"
 

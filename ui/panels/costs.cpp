@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "core/base/names.h"
-#include "ui/network/lesson_highlight.h"
+#include "ui/diagrams/network/lesson_highlight.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

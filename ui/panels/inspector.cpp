@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "ui/analysis/message_label.h"
-#include "ui/network/lesson_highlight.h"
+#include "ui/diagrams/network/lesson_highlight.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

@@ -7,15 +7,15 @@
 
 #include "core/library/search.h"
 #include "core/scenario/meters.h"
+#include "ui/diagrams/history_chart/chart.h"
+#include "ui/diagrams/network/canvas.h"
+#include "ui/diagrams/sequence/sequence_view.h"
+#include "ui/diagrams/space_time/space_time.h"
+#include "ui/diagrams/views/stage.h"
 #include "ui/editor/editor.h"
-#include "ui/history_chart/chart.h"
-#include "ui/network/canvas.h"
 #include "ui/panels/compare.h"
 #include "ui/panels/share.h"
-#include "ui/sequence/sequence_view.h"
-#include "ui/space_time/space_time.h"
 #include "ui/toolkit/inputs.h"
-#include "ui/views/stage.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "ui/network/lesson_highlight.h"
+#include "ui/diagrams/network/lesson_highlight.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

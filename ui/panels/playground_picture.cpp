@@ -4,9 +4,9 @@
 #include <map>
 #include <memory>
 
+#include "ui/diagrams/views/stage.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/views/stage.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui {

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "ui/space_time/drawing.h"
+#include "ui/diagrams/space_time/drawing.h"
 #include "ui/workspace/scene.h"
 
 namespace netsplit::ui {

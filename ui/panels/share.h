@@ -7,7 +7,7 @@
 #include <string>
 #include <tuple>
 
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 #include "ui/panels/challenges.h"
 #include "ui/workspace/workspace.h"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/picture/lettering.h"
+#include "core/report/picture/lettering.h"
 
 namespace netsplit::ui {
 namespace {

@@ -1,10 +1,10 @@
-// What the host sets (core/picture/lettering.h), as glyphs of Dear ImGui, which itself neither
-// joins letters nor writes from right to left.
+// What the host sets (core/report/picture/lettering.h), as glyphs of Dear ImGui, which itself
+// neither joins letters nor writes from right to left.
 #pragma once
 
 #include <string_view>
 
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 
 namespace netsplit::ui {
 

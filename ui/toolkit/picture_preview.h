@@ -1,7 +1,7 @@
 // Draws a picture on the screen, from the same shapes that its file will have.
 #pragma once
 
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 #include "ui/toolkit/draw.h"
 
 namespace netsplit::ui {

@@ -8,7 +8,7 @@
 
 #include <imgui.h>
 
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 #include "ui/toolkit/screen_recording.h"
 #include "ui/toolkit/theme.h"
 

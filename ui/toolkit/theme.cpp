@@ -5,7 +5,7 @@
 #include <cmath>
 #include <span>
 
-#include "core/picture/fonts_embedded.h"
+#include "core/report/picture/fonts_embedded.h"
 #include "ui/toolkit/host_letters.h"
 
 namespace netsplit::ui {

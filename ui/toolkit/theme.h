@@ -6,7 +6,7 @@
 
 #include <imgui.h>
 
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 
 namespace netsplit::ui {
 

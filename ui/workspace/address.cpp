@@ -6,7 +6,7 @@
 
 #include "core/base/inspect.h"
 #include "core/base/names.h"
-#include "core/recording/recording.h"
+#include "core/programs/recording/recording.h"
 
 namespace netsplit::ui {
 namespace {

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "core/library/challenge_map.h"
-#include "core/scenario/design_lesson.h"
-#include "core/scenario/highlights.h"
+#include "core/scenario/lessons/design_lesson.h"
+#include "core/scenario/lessons/highlights.h"
 #include "core/scenario/script_file.h"
 #include "core/script/embedded_texts.h"
 #include "ui/analysis/frame_budget.h"

@@ -5,8 +5,8 @@
 #include <memory>
 #include <utility>
 
-#include "core/scenario/lesson.h"
-#include "core/scenario/lesson_reader.h"
+#include "core/scenario/lessons/lesson.h"
+#include "core/scenario/lessons/lesson_reader.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {

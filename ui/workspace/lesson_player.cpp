@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/library/library.h"
-#include "core/scenario/design_lesson.h"
+#include "core/scenario/lessons/design_lesson.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/code_edit.h"

@@ -12,8 +12,8 @@
 #include <string_view>
 
 #include "core/run/timeline.h"
-#include "core/scenario/lesson.h"
-#include "core/scenario/lesson_reader.h"
+#include "core/scenario/lessons/lesson.h"
+#include "core/scenario/lessons/lesson_reader.h"
 
 namespace netsplit::ui {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/run/generator_switch.h"
-#include "core/scenario/remedy_trial.h"
+#include "core/scenario/playgrounds/remedy_trial.h"
 #include "ui/workspace/run_document.h"
 
 namespace netsplit::ui {

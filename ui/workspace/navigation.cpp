@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "core/base/assert.h"
-#include "core/recording/recording.h"
+#include "core/programs/recording/recording.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {

@@ -7,9 +7,9 @@
 
 #include "core/base/names.h"
 #include "core/library/share_link_check.h"
-#include "core/recording/recording.h"
+#include "core/programs/recording/recording.h"
 #include "core/run/generator_switch.h"
-#include "core/scenario/lesson_reader.h"
+#include "core/scenario/lessons/lesson_reader.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/library/library.h"
-#include "core/scenario/design_lesson.h"
+#include "core/scenario/lessons/design_lesson.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit::ui {

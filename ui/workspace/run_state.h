@@ -13,7 +13,7 @@
 #include "core/explain/explanation.h"
 #include "core/library/share_link.h"
 #include "core/run/timeline.h"
-#include "core/scenario/move_plan.h"
+#include "core/scenario/playgrounds/move_plan.h"
 #include "ui/analysis/branch_comparison.h"
 #include "ui/analysis/causal_cone.h"
 #include "ui/analysis/feed.h"

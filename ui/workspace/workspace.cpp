@@ -7,7 +7,7 @@
 
 #include "core/base/error_text.h"
 #include "core/base/hash.h"
-#include "core/challenge/rules.h"
+#include "core/library/challenge/rules.h"
 #include "core/library/library.h"
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"

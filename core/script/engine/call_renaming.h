@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "core/base/ids.h"
-#include "core/threads/probe.h"
+#include "core/search/threads/probe.h"
 
 namespace netsplit::script {
 

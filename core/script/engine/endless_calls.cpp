@@ -1,7 +1,7 @@
 #include "core/script/engine/endless_calls.h"
 
-#include "core/check/call_numbers.h"
 #include "core/script/script_types.h"
+#include "core/search/check/call_numbers.h"
 
 namespace netsplit::script {
 namespace {

@@ -7,12 +7,12 @@
 #include "core/base/call_fields.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
-#include "core/fuzz/node_comparison.h"
-#include "core/linearizability/history_property.h"
+#include "core/history/linearizability/history_property.h"
 #include "core/run/changed_defaults.h"
 #include "core/run/script_bundle.h"
 #include "core/script/engine/script_session.h"
 #include "core/script/engine/script_world.h"
+#include "core/search/fuzz/node_comparison.h"
 
 namespace netsplit::script {
 namespace {

@@ -10,12 +10,12 @@
 #include <string>
 #include <variant>
 
-#include "core/check/checked_protocol.h"
 #include "core/script/declaration.h"
 #include "core/script/engine/kinds.h"
 #include "core/script/engine/script_protocols.h"
 #include "core/script/interpreter.h"
 #include "core/script/warnings.h"
+#include "core/search/check/checked_protocol.h"
 #include "core/sim/world_session.h"
 
 namespace netsplit::script {

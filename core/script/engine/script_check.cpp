@@ -1,5 +1,5 @@
-// A script's side of a check (core/check/checked_protocol.h).
-#include "core/linearizability/history_property.h"
+// A script's side of a check (core/search/check/checked_protocol.h).
+#include "core/history/linearizability/history_property.h"
 #include "core/script/engine/script.h"
 #include "core/script/engine/script_session.h"
 #include "core/script/engine/script_verdicts.h"

@@ -8,7 +8,7 @@
 
 #include "core/base/names.h"
 #include "core/scenario/json_reader.h"
-#include "core/scenario/live_status.h"
+#include "core/scenario/playgrounds/live_status.h"
 
 namespace netsplit::script {
 namespace {

@@ -6,9 +6,9 @@
 #include <memory>
 #include <vector>
 
+#include "core/run/trace/trace.h"
 #include "core/script/engine/script_world.h"
 #include "core/script/surroundings.h"
-#include "core/trace/trace.h"
 
 namespace netsplit::script {
 

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "core/base/call_fields.h"
-#include "core/check/timed/value_template.h"
 #include "core/script/interpreter/interpreter_machine.h"
 #include "core/script/interpreter/quickjs_snapshot.h"
 #include "core/script/interpreter/saving_differences.h"
+#include "core/search/check/timed/value_template.h"
 
 namespace netsplit::script {
 namespace {

@@ -3,7 +3,7 @@
 //
 // A node keeps a list of waits, each with the functions that settle its promise. Between two
 // handlers, this list and the suspended functions behind it are saved in the node's state. The
-// numbers of a call are in a ticket, which core/check/call_numbers.cpp recognizes by its fields.
+// numbers of a call are in a ticket, which core/search/check/call_numbers.cpp recognizes by its fields.
 /** @typedef {Record<string, any>} Fields */
 /**
  * @typedef {object} Wait
@@ -26,7 +26,7 @@
   const backoff_factor_max = 16;
   // The hidden field "_#wait" marks the events that end a wait, and says how to read them.
   const ending = { timer: 0, nothing: 1, value: 2, record: 3, failure: 4 };
-  // These are the numbers of Observation::Kind in core/threads/probe.h.
+  // These are the numbers of Observation::Kind in core/search/threads/probe.h.
   const observed = {
     sent: 0, handled: 1, responded: 2, late: 3, succeeded: 4, refused: 5, timed_out: 6,
     awaited: 7, met: 8, created: 9, nothing: 10, something: 11, default_timeout: 12,

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "core/base/names.h"
-#include "core/linearizability/history_from_run.h"
+#include "core/history/linearizability/history_from_run.h"
 #include "core/script/interpreter/interpreter_machine.h"
 
 namespace netsplit::script {

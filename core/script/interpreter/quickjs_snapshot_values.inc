@@ -289,7 +289,7 @@ static void transfer_float(Snapshot* s, JSValue* value) {
 }
 
 /* The timed model checker takes its transaction ids from this range, and renames them. See
-   first_transaction_id in core/check/timed/value_template.h. */
+   first_transaction_id in core/search/check/timed/value_template.h. */
 #define TAG_TRANSACTION_ID (JS_TAG_FLOAT64 + 1)
 static BOOL is_transaction_id(JSValueConst value) {
   if (!JS_TAG_IS_FLOAT64(JS_VALUE_GET_TAG(value))) return FALSE;

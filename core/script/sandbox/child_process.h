@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/platform/platform.h"
 #include "core/base/result.h"
-#include "core/platform/platform.h"
 
 namespace netsplit::script {
 

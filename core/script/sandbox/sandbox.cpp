@@ -9,8 +9,8 @@
 #include <string>
 #include <utility>
 
+#include "core/base/platform/platform.h"
 #include "core/library/library.h"
-#include "core/platform/platform.h"
 #include "core/scenario/registry.h"
 #include "core/script/engine/script_protocols.h"
 #include "core/script/sandbox/child_channel.h"

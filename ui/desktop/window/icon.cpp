@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "core/picture/picture.h"
+#include "core/report/picture/picture.h"
 
 namespace netsplit::ui {
 namespace {

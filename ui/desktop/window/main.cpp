@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/platform/platform.h"
 #include "core/library/library.h"
-#include "core/picture/system_fonts.h"
-#include "core/platform/platform.h"
+#include "core/report/picture/system_fonts.h"
 #include "core/script/sandbox/sandbox.h"
 #include "ui/analysis/frame_budget.h"
 #include "ui/desktop/desktop.h"

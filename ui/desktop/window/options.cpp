@@ -3,7 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <cstdio>
 
-#include "core/platform/platform.h"
+#include "core/base/platform/platform.h"
 
 namespace netsplit::ui {
 

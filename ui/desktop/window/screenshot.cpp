@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "core/base/platform/files.h"
 #include "core/base/time.h"
-#include "core/picture/picture.h"
-#include "core/platform/files.h"
+#include "core/report/picture/picture.h"
 #include "ui/desktop/window/event_loop.h"
 
 namespace netsplit::ui {

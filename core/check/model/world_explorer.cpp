@@ -1,7 +1,0 @@
-#include "core/check/model/world_explorer.h"
-
-namespace netsplit::check {
-
-template class Explorer<WorldModel>;
-
-}  // namespace netsplit::check

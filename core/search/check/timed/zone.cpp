@@ -1,0 +1,99 @@
+#include "core/search/check/timed/zone.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace netsplit::check {
+
+Variable Zone::add(Variable base, Time low_us, Time high_us) {
+  const Variable added = size();
+  if (is_time_stopped_) low_us = high_us = 0;
+  if (is_logging_) {
+    log_.push_back({base, added, -low_us});
+    if (high_us != never_us) log_.push_back({added, base, high_us});
+  }
+  const Point from = point(base);
+  if (low_us == high_us) {
+    points_.push_back({from.anchor, from.offset_us + low_us});
+    return added;
+  }
+  const std::size_t width = anchors_ + 1;
+  std::vector<Time> bounds(width * width);
+  for (std::size_t other = 0; other < anchors_; ++other) {
+    std::copy_n(&bounds_[other * anchors_], anchors_, &bounds[other * width]);
+    bounds[anchors_ * width + other] = sum(high_us, anchor_bound(from.anchor, other));
+    bounds[other * width + anchors_] = sum(anchor_bound(other, from.anchor), -low_us);
+  }
+  bounds_ = std::move(bounds);
+  points_.push_back({anchors_++, from.offset_us});
+  return added;
+}
+
+bool Zone::constrain(Variable a, Variable b, Time most_us) {
+  if (bound(a, b) <= most_us) return true;
+  if (sum(most_us, bound(b, a)) < 0) return false;
+  if (is_logging_) log_.push_back({a, b, most_us});
+  const Time between_us = most_us - point(a).offset_us + point(b).offset_us;
+  for (std::size_t from = 0; from < anchors_; ++from) {
+    const Time to_b = sum(anchor_bound(from, point(a).anchor), between_us);
+    if (to_b >= anchor_bound(from, point(b).anchor)) continue;
+    for (std::size_t to = 0; to < anchors_; ++to) {
+      Time& known = bounds_[from * anchors_ + to];
+      known = std::min(known, sum(to_b, anchor_bound(point(b).anchor, to)));
+    }
+  }
+  return true;
+}
+
+void Zone::project(const Zone& other, std::span<const Variable> kept) {
+  std::vector<Variable> firsts;  // by anchor
+  firsts.reserve(kept.size() + 1);
+  firsts.push_back(time_zero);
+  points_.assign(1, {});
+  for (const Variable a : kept) {
+    const auto is_tied = [&](Variable b) { return sum(other.bound(a, b), other.bound(b, a)) == 0; };
+    std::size_t anchor = 1;
+    while (anchor < firsts.size() && !is_tied(firsts[anchor])) ++anchor;
+    if (anchor == firsts.size()) firsts.push_back(a);
+    points_.push_back({anchor, other.bound(a, firsts[anchor])});
+  }
+  anchors_ = firsts.size();
+  bounds_.clear();
+  for (const Variable a : firsts) {
+    for (const Variable b : firsts) bounds_.push_back(other.bound(a, b));
+  }
+}
+
+// With many anchors, most bounds follow from the ranges of their two anchors, and take one byte.
+void Zone::write(StateWriter& writer) const {
+  writer.integer(points_.size());
+  for (const Point& one : points_) {
+    writer.integer(one.anchor);
+    writer.integer(zigzag(one.offset_us));
+  }
+  writer.integer(anchors_);
+  for (std::size_t a = 0; a < anchors_; ++a) {
+    for (std::size_t b = 0; b < anchors_; ++b)
+      writer.integer(zigzag(anchor_bound(a, b) ^ implied_bound(a, b)));
+  }
+}
+
+void Zone::read(StateReader& reader) {
+  points_.resize(static_cast<std::size_t>(reader.integer()));
+  for (Point& one : points_) {
+    one.anchor = static_cast<std::size_t>(reader.integer());
+    one.offset_us = unzigzag(reader.integer());
+  }
+  anchors_ = static_cast<std::size_t>(reader.integer());
+  bounds_.resize(anchors_ * anchors_);
+  for (std::size_t a = 0; a < anchors_; ++a) {
+    for (std::size_t b = 0; b < anchors_; ++b)
+      bounds_[a * anchors_ + b] = unzigzag(reader.integer()) ^ implied_bound(a, b);
+  }
+}
+
+Time Zone::implied_bound(std::size_t a, std::size_t b) const {
+  return a == b || a == 0 || b == 0 ? 0 : sum(anchor_bound(a, 0), anchor_bound(0, b));
+}
+
+}  // namespace netsplit::check

@@ -1,0 +1,550 @@
+#include "core/verify/verify.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "core/base/assert.h"
+#include "core/base/error_text.h"
+#include "core/base/names.h"
+#include "core/programs/recording/recording.h"
+#include "core/run/design_info.h"
+#include "core/run/faults/fault_entries.h"
+#include "core/run/node_semantics.h"
+#include "core/scenario/registry.h"
+#include "core/search/fuzz/long_run.h"
+#include "core/verify/drivers/check_search.h"
+#include "core/verify/variations/variation_stage.h"
+#include "core/verify/verify_findings.h"
+#include "core/verify/verify_in_node.h"
+#include "core/verify/verify_model_checks.h"
+
+namespace netsplit {
+namespace {
+
+// The searches share the work in proportion to these weights.
+constexpr std::uint64_t random_weight = 65;
+constexpr std::uint64_t single_fault_lead_weight = 200;
+constexpr std::uint64_t variation_weight = 400;  // until the stage has used its part
+constexpr std::uint64_t timed_weight = 23;
+constexpr std::uint64_t untimed_weight = 12;
+// A proof that is within reach is worth more than further random runs.
+constexpr std::uint64_t near_proof_weight = 170;
+// A check that cannot finish may still find a short counterexample.
+constexpr std::uint64_t hopeless_weight = 2;
+constexpr std::uint64_t quick_atomic_states = 10'000;
+// At first, this share of the random runs' work goes to sweeps.
+constexpr std::uint32_t sweep_percent = 33;
+// The model checkers start first, because their counterexamples have the fewest faults.
+constexpr std::uint64_t head_start_work = 7'500;
+constexpr std::uint64_t simplifying_work = 80'000;
+constexpr std::int64_t simplifying_ms_max = 1'000;
+// The single faults come before the random runs for this many steps. The compiled protocols mostly
+// have long runs, in which the fuzzer finds a bug sooner.
+constexpr std::uint64_t script_lead_steps = 80'000;
+constexpr std::uint64_t compiled_lead_steps = 10'000;
+// For this many further steps, they get one for every two of the random runs; then one for sixteen.
+constexpr std::uint64_t single_fault_shared_steps = 400'000;
+constexpr std::uint64_t run_work = 30;
+constexpr std::uint64_t compiled_step_work = 1;
+constexpr std::uint64_t script_step_work = 5;
+// Even after a proof, this many runs show which handlers never run.
+constexpr std::uint64_t runs_min = 200;
+constexpr std::uint64_t checker_turn_work = 250;
+constexpr std::int64_t memory_shares = 3;  // the fuzzer and the two model checkers
+
+bool is_listed(const std::vector<std::string>& names, std::string_view name) {
+  return std::find(names.begin(), names.end(), name) != names.end();
+}
+
+bool is_requested(const Scenario& scenario, const VerifyRequest& request,
+                  const PropertyState& state) {
+  return request.properties.empty() ? is_verified_by_default(scenario, state)
+                                    : is_listed(request.properties, state.name);
+}
+
+Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scenario,
+                                                           const VerifyRequest& request) {
+  const Result<std::unique_ptr<Session>> initial = make_session(scenario.setup);
+  if (!initial) return initial.failure();
+  if (const auto named = judge(scenario, *initial.value()); !named) return named.failure();
+  std::vector<VerifiedProperty> properties;
+  std::vector<std::string> known;
+  for (const PropertyState& state : initial.value()->properties()) {
+    known.emplace_back(state.name);
+    // A script error voids every pass, so the searches always look for one.
+    if (!is_requested(scenario, request, state) && state.name != "no_fault") continue;
+    VerifiedProperty& property = properties.emplace_back();
+    property.name = state.name;
+    property.sentence = state.sentence;
+    property.place = known.size() - 1;
+    property.kind = state.kind;
+    property.is_violation_expected = expected_of(scenario, state.name) == PropertyStatus::violated;
+  }
+  for (const std::string& name : request.properties) {
+    if (!is_listed(known, name)) return Error{unknown_name(phrase("property"), name, known)};
+  }
+  for (const PropertyState& state : initial.value()->properties()) {
+    if (is_requested(scenario, request, state)) return properties;
+  }
+  return Error{phrase("the scenario claims no property, so there is nothing to verify")};
+}
+
+class Verifier {
+ public:
+  Verifier(const Scenario& scenario, const VerifyRequest& request, const SearchControl& control,
+           const OnVerifyProgress& on_progress, std::vector<VerifiedProperty> properties)
+      : scenario_(scenario),
+        request_(request),
+        control_(control),
+        on_progress_(on_progress),
+        findings_(scenario, report_, control,
+                  [this](std::int64_t, const Setup&) { report_progress(); },
+                  {request.explains_every_message ? ExplainOptions::Detail::every_message
+                                                  : ExplainOptions::Detail::calls,
+                   request.file}) {
+    control_.bytes_max /= memory_shares;
+    report_.properties = std::move(properties);
+    options_ = {{}, scenario.fault_model, request.seed, request.runs_max, sweep_percent};
+    for (VerifiedProperty& property : report_.properties) {
+      property.allowed = possible_kinds(findings_.rules_of(property));
+      if (property.kind != PropertyKind::sometimes) options_.properties.push_back(property.name);
+    }
+  }
+
+  Result<VerifyReport> run() {
+    Result<std::unique_ptr<fuzz::Search>> random =
+        fuzz::Search::make(scenario_.setup, options_, make_session, control_);
+    if (!random) return random.failure();
+    random_ = std::move(random).value();
+    report_.is_fruitless = random_->activity().is_fruitless;
+    SearchControl probed = control_;
+    probed.execute = timed_probe_.watching(control_.execute);
+    TimedChecks timed({findings_, random_->initial(), random_->activity(), probed, report_,
+                       request_.forced_reductions});
+    SearchControl probed_untimed = control_;
+    probed_untimed.execute = untimed_probe_.watching(control_.execute);
+    UntimedChecks untimed({findings_, random_->initial(), random_->activity(), probed_untimed,
+                           report_, request_.forced_reductions});
+    // The scenario's own run comes first, and is repeated for each property that it violates.
+    while (take_random_turn() && is_running()) exclude_decided();
+    while (follow_long_run() && is_running()) exclude_decided();
+    variations_.emplace(findings_, report_, request_, *random_, control_);
+    variations_->try_start_times();
+    if (control_.deadline_ms) switched_ms_ = control_.elapsed_ms();
+    single_faults_.emplace(random_->initial(), findings_.all_rules().front(), random_->activity(),
+                           random_->judge(), control_);
+    exclude_decided();
+    plan_node_stage();
+    while (const std::optional<Turn> turn = next_turn(timed, untimed)) {
+      switch (*turn) {
+        case Turn::random:
+          take_random_turn();
+          break;
+        case Turn::single_faults:
+          take_single_fault_turn();
+          break;
+        case Turn::variations:
+          charge(varying_, variations_->advance() * step_work());
+          break;
+        case Turn::timed: {
+          const ProbeScope scope(&timed_probe_);
+          charge(timed_, timed.advance(checker_turn_work));
+          break;
+        }
+        case Turn::untimed: {
+          const ProbeScope scope(&untimed_probe_);
+          charge(untimed_, untimed.advance(checker_turn_work));
+          break;
+        }
+      }
+      exclude_decided();
+      plan_node_stage();
+    }
+    conclude();
+    return std::move(report_);
+  }
+
+ private:
+  enum class Turn : std::uint8_t { single_faults, random, variations, timed, untimed };
+  struct Account {
+    std::uint64_t work = 0;
+    std::int64_t elapsed_ms = 0;
+    std::uint64_t weight = random_weight;
+    // The sum of each turn's cost divided by the weight at that time. The lowest goes next.
+    std::uint64_t position = 0;
+    std::uint64_t free_work = 0;  // that does not count towards the position
+  };
+
+  bool is_script() const { return scenario_.setup.code.text != nullptr; }
+  void report_progress() const {
+    if (on_progress_) on_progress_(report_);
+  }
+
+  // Counted work makes the order of the turns reproducible. Under a time limit, the clock takes
+  // over for a search that is much slower than its count suggests.
+  static std::uint64_t spent(const Account& account) {
+    return std::max(account.work, static_cast<std::uint64_t>(account.elapsed_ms) * 1'000 / 2);
+  }
+  void charge(Account& account, std::uint64_t work) {
+    const std::int64_t at_ms = control_.deadline_ms ? control_.elapsed_ms() : 0;
+    const std::uint64_t before = std::max(spent(account), account.free_work);
+    account.work += work;
+    account.elapsed_ms += at_ms - std::exchange(switched_ms_, at_ms);
+    account.position += (std::max(spent(account), before) - before) * 1'000 / account.weight;
+    report_progress();
+  }
+
+  void set_weights(const TimedChecks& timed, const UntimedChecks& untimed) {
+    // A fixed amount of work should stay small, so it favours only the first proof.
+    const bool is_proof_near = timed.is_design()
+                                   ? timed.faults() <= 1 || control_.deadline_ms
+                                   : timed.faults() <= 1 && random_->activity().goes_idle;
+    timed_.weight = is_proof_near && !has_violation() ? near_proof_weight : timed_weight;
+    untimed_.weight = untimed_weight;
+    if (untimed.is_in_atomic_check())
+      untimed_.weight = untimed.states() < quick_atomic_states ? near_proof_weight : random_weight;
+    if (timed.is_hopeless()) timed_.weight = hopeless_weight;
+    if (untimed.is_hopeless()) untimed_.weight = hopeless_weight;
+    simulation_.weight = single_faults_lead() ? single_fault_lead_weight : random_weight;
+  }
+
+  // The search that is behind its share, or nothing if the verification is over.
+  std::optional<Turn> next_turn(const TimedChecks& timed, const UntimedChecks& untimed) {
+    set_weights(timed, untimed);
+    const bool is_untimed_due =
+        untimed.has_work() && (!timed.has_work() || untimed_.position < timed_.position);
+    const bool running = is_running();
+    const bool has_lead = single_faults_lead();
+    if (are_variations_due(running, has_lead)) return Turn::variations;
+    const Turn simulation =
+        has_lead || are_single_faults_due() ? Turn::single_faults : Turn::random;
+    const bool is_behind = simulation_.position < (is_untimed_due ? untimed_ : timed_).position;
+    // One batch of a model checker can take seconds for a script, so a first sample comes before
+    // it.
+    const bool lacks_sample =
+        has_lead && is_script() && report_.single_faults.runs < sampled_runs_min;
+    if (running && (is_behind || lacks_sample)) return simulation;
+
+    const bool may_check = running && report_.states < request_.states_max;
+    if (may_check && is_untimed_due) return Turn::untimed;
+    if (timed.has_work() && (may_check || may_simplify())) return Turn::timed;
+    const bool seeks_single_fault =
+        has_lead && !control_.should_stop() &&
+        std::any_of(report_.properties.begin(), report_.properties.end(), has_several_faults);
+    if (running || seeks_single_fault) return simulation;
+    return std::nullopt;
+  }
+
+  // The single faults show which variations the design could depend on. The later searches may
+  // reach further code, so the variations are planned once more when those are about to end.
+  bool are_variations_due(bool running, bool has_lead) {
+    if (running && has_lead && report_.single_faults.runs < sampled_runs_min) return false;
+    const bool is_late = !running || (control_.deadline_ms &&
+                                      4 * control_.elapsed_ms() >= 3 * *control_.deadline_ms);
+    if (variation_plans_ < (is_late ? 2 : 1)) {
+      variation_plans_ = is_late ? 2 : 1;
+      variations_->plan(exercised(coverage()));
+      varying_.position = simulation_.position;
+    }
+    return variations_->has_work() && (is_late || varying_.position <= simulation_.position);
+  }
+
+  // With a fixed amount of work, the stage makes fewer runs than the fuzzer.
+  std::uint64_t single_fault_runs_left() const {
+    return request_.runs_max - std::min(request_.runs_max, single_faults_->report().runs + 1);
+  }
+  bool has_single_faults() const {
+    return single_faults_->has_work() && single_fault_runs_left() > 0;
+  }
+  bool single_faults_lead() const {
+    // The model checkers run beside this stage, so it counts only its own time.
+    const bool is_late =
+        control_.deadline_ms && 5 * simulation_.elapsed_ms >= 2 * *control_.deadline_ms;
+    const std::uint64_t steps = is_script() ? script_lead_steps : compiled_lead_steps;
+    return has_single_faults() && report_.single_faults.steps < steps && !is_late;
+  }
+  bool are_single_faults_due() const {
+    const std::uint64_t random_steps = report_.random.steps;
+    return has_single_faults() &&
+           single_faults_->report().steps <
+               lead_steps_ + std::max(std::min(random_steps / 2, single_fault_shared_steps),
+                                      random_steps / 16);
+  }
+
+  static bool has_several_faults(const VerifiedProperty& property) {
+    return property.counterexample && property.counterexample->faults > 1;
+  }
+
+  void exclude_decided() {
+    for (const VerifiedProperty& property : report_.properties) {
+      if (!property.counterexample && property.obstacle.empty()) continue;
+      random_->exclude(property.name);
+      if (!single_faults_) continue;
+      single_faults_->exclude_from_outages(property.name);
+      if (!has_several_faults(property)) single_faults_->exclude(property.name);
+    }
+  }
+
+  std::uint64_t step_work() const { return is_script() ? script_step_work : compiled_step_work; }
+  template <class Report>
+  std::uint64_t work_between(const Report& before, const Report& after) const {
+    return (after.steps - before.steps) * step_work() + (after.runs - before.runs) * run_work;
+  }
+
+  // Copies what the simulated runs have shown into each property's record.
+  void record_runs(std::optional<fuzz::Finding> finding, Counterexample::Source source) {
+    for (VerifiedProperty& property : report_.properties) {
+      const fuzz::RunTally::Property random = random_->tally().properties[property.place];
+      fuzz::RunTally::Property single;
+      if (single_faults_) single = single_faults_->tally().properties[property.place];
+      property.random_runs_made = report_.random.runs;
+      property.random_runs = random.runs;
+      property.single_fault_runs = single.runs;
+      property.struck = (random.struck | single.struck) & property.allowed;
+      property.has_undecided_runs =
+          random.is_undecided || single.is_undecided ||
+          (property.kind != PropertyKind::always && report_.random.runaway_runs > 0);
+    }
+    if (!finding) return;
+    VerifiedProperty& property = *findings_.find(finding->property);
+    if (!findings_.offer(property, std::move(finding->setup), source))
+      property.obstacle = phrase("a run violated it, but did not do so again");
+  }
+
+  // Returns whether the run without faults violates a further property long after the scenario.
+  bool follow_long_run() {
+    const DesignInfo* design = random_->initial().protocol().design;
+    if (design == nullptr || design->parts.empty() || random_->activity().goes_idle) return false;
+    exclude_decided();
+    std::optional<fuzz::LateViolation> late =
+        fuzz::find_late_violation(random_->initial(), random_->judge(), control_);
+    // This run belongs to no search, so no search is charged for its time.
+    if (control_.deadline_ms) switched_ms_ = control_.elapsed_ms();
+    if (!late) return false;
+    if (late->is_forecast) {
+      findings_.find(late->finding.property)->obstacle = phrase(
+          "without any fault, it is violated within {} if the polling is skipped, which is too "
+          "long to replay; shorten the long ttl or timer to see the run",
+          {format_duration((late->finding.setup.until_us / hours(1) + 1) * hours(1))});
+    } else {
+      record_runs(std::move(late->finding), Counterexample::Source::random_run);
+    }
+    return true;
+  }
+
+  void take_single_fault_turn() {
+    const bool has_lead = single_faults_lead();
+    const fuzz::SingleFaultReport before = report_.single_faults;
+    const std::uint64_t runs = 2 * std::clamp<std::uint64_t>(before.runs / 8, 1, 16);
+    record_runs(single_faults_->run_round(std::min(runs, single_fault_runs_left())),
+                Counterexample::Source::single_fault);
+    report_.single_faults = single_faults_->report();
+    if (has_lead) lead_steps_ = report_.single_faults.steps;
+    charge(simulation_, work_between(before, report_.single_faults));
+  }
+
+  // Returns whether the round found a violation.
+  bool take_random_turn() {
+    random_has_ended_ = !random_->run_round();
+    const std::uint64_t work = work_between(report_.random, random_->report());
+    report_.random = random_->report();
+    const bool has_finding = report_.random.finding.has_value();
+    record_runs(std::exchange(report_.random.finding, std::nullopt),
+                Counterexample::Source::random_run);
+    charge(simulation_, work);
+    return has_finding;
+  }
+
+  bool is_reported(const VerifiedProperty& property) const {
+    return property.counterexample ||
+           is_requested(scenario_, request_, random_->initial().properties()[property.place]);
+  }
+
+  bool is_decided() const {
+    bool any_open = false;
+    bool any_passing = false;
+    bool is_error_check_open = false;
+    for (const VerifiedProperty& property : report_.properties) {
+      const bool is_open = property.is_open() && is_reported(property);
+      if (property.name == "no_fault" && report_.properties.size() > 1) {
+        is_error_check_open = is_open;
+        continue;
+      }
+      if (has_handler_error()) continue;
+      any_open = any_open || is_open;
+      any_passing = any_passing || (!property.counterexample && property.obstacle.empty());
+    }
+    // Nobody waits for the verdict on script errors once every other property has failed.
+    const bool has_no_other_verdict = !any_passing && !is_error_check_open;
+    if (any_open || (any_passing && is_error_check_open)) return false;
+    const std::uint64_t runs = report_.random.runs + (any_passing ? 0 : report_.single_faults.runs);
+    return has_no_other_verdict || runs >= runs_min;
+  }
+
+  bool is_running() const { return !random_has_ended_ && !is_decided() && !control_.should_stop(); }
+
+  // After the verdicts, the timed check briefly looks for counterexamples with fewer faults.
+  bool may_simplify() {
+    if (!simplifying_since_) simplifying_since_ = timed_;
+    return timed_.work < simplifying_since_->work + simplifying_work &&
+           timed_.elapsed_ms < simplifying_since_->elapsed_ms + simplifying_ms_max &&
+           !control_.should_stop() &&
+           std::any_of(report_.properties.begin(), report_.properties.end(),
+                       [&](const VerifiedProperty& one) { return findings_.wants_simpler(one); });
+  }
+
+  bool has_violation() const {
+    return std::any_of(report_.properties.begin(), report_.properties.end(),
+                       [](const VerifiedProperty& one) { return one.counterexample.has_value(); });
+  }
+
+  bool has_handler_error() const {
+    return std::any_of(
+        report_.properties.begin(), report_.properties.end(),
+        [](const VerifiedProperty& one) { return one.name == "no_fault" && one.counterexample; });
+  }
+
+  void plan_node_stage() {
+    if (node_stage_ || !is_script() || has_node_semantics(*scenario_.setup.code.text)) return;
+    const bool is_needed = random_->initial().protocol().design->has_shared_initial_state ||
+                           random_->tally().coverage.saving_may_matter ||
+                           single_faults_->tally().coverage.saving_may_matter ||
+                           timed_probe_.coverage().saving_may_matter ||
+                           untimed_probe_.coverage().saving_may_matter;
+    if (!is_needed) return;
+    node_stage_.emplace(findings_, request_, control_);
+    if (control_.deadline_ms) *control_.deadline_ms -= node_stage_->time_ms();
+  }
+
+  fuzz::ScriptCoverage coverage() const {
+    fuzz::ScriptCoverage coverage = random_->tally().coverage;
+    coverage.merge(single_faults_->tally().coverage);
+    coverage.merge(timed_probe_.coverage());
+    // The untimed check leaves the fault model, so the code that it reaches does not count. A
+    // constant that has lost its identity there still invalidates its proofs.
+    for (const auto& used : untimed_probe_.coverage().simplifications) {
+      if (used.first.starts_with("constant ")) coverage.simplifications.insert(used);
+    }
+    return coverage;
+  }
+
+  Exercised exercised(const fuzz::ScriptCoverage& coverage) const {
+    return {scenario_,
+            random_->initial(),
+            findings_.all_rules().front(),
+            coverage,
+            single_faults_->report().longest_us,
+            fuzz::affordable_fault_us(random_->activity())};
+  }
+
+  void conclude() {
+    using Stop = VerifyReport::Stop;
+    report_.stop = is_decided()                ? Stop::decided
+                   : control_.is_cancelled()   ? Stop::cancelled
+                   : control_.is_out_of_time() ? Stop::time
+                                               : Stop::runs;
+    report_.single_faults = single_faults_->report();
+    const Session& initial = random_->initial();
+    const fuzz::ScriptCoverage coverage = this->coverage();
+    report_.handlers_not_run = fuzz::handlers_not_in(coverage, initial.protocol());
+    for (std::size_t i = 0; i < initial.properties().size(); ++i) {
+      const std::string_view name = initial.properties()[i].name;
+      if (is_listed(report_.random.not_reached, name) &&
+          single_faults_->tally().properties[i].runs == 0)
+        report_.not_reached.emplace_back(name);
+    }
+    const Exercised exercised = this->exercised(coverage);
+    report_.calls = tried_calls(exercised);
+    variations_->conclude(exercised);
+    for (VerifiedProperty& property : report_.properties) {
+      property.stop = report_.stop;
+      if (!property.obstacle.empty()) continue;
+      if (has_handler_error()) {
+        property.obstacle = phrase("a handler fails; fix that error first");
+      } else if (report_.random.runs > 0) {
+        property.obstacle = why_vacuous(exercised, property.place);
+      }
+    }
+    report_.saving_mattered = coverage.saving_mattered;
+    if (node_stage_) node_stage_->run(report_);
+    std::erase_if(report_.properties,
+                  [&](const VerifiedProperty& one) { return !is_reported(one); });
+  }
+
+  const Scenario& scenario_;
+  const VerifyRequest& request_;
+  SearchControl control_;  // with the memory budget of one search
+  const OnVerifyProgress& on_progress_;
+  std::int64_t switched_ms_ = 0;
+  VerifyReport report_;
+  VerifyFindings findings_;
+  fuzz::Options options_;
+  std::unique_ptr<fuzz::Search> random_;
+  bool random_has_ended_ = false;
+  std::optional<fuzz::SingleFaultStage> single_faults_;
+  std::optional<NodeStage> node_stage_;
+  fuzz::CheckProbe timed_probe_;
+  fuzz::CheckProbe untimed_probe_;
+  std::uint64_t lead_steps_ = 0;
+  Account simulation_;  // the single faults and the random runs
+  std::optional<VariationStage> variations_;
+  int variation_plans_ = 0;
+  Account varying_{.weight = variation_weight};
+  Account timed_{.free_work = 2 * head_start_work};
+  Account untimed_{.free_work = head_start_work};
+  std::optional<Account> simplifying_since_;
+};
+
+}  // namespace
+
+bool is_verified_by_default(const Scenario& scenario, const PropertyState& state) {
+  const std::optional<PropertyStatus> expected = expected_of(scenario, state.name);
+  if (state.kind == PropertyKind::sometimes)
+    return is_listed(scenario.claims, state.name) && expected != PropertyStatus::violated;
+  return is_claimed(scenario, state.name) && expected != PropertyStatus::open;
+}
+
+Setup verified_setup(Setup setup) {
+  const Time default_us = Setup().until_us;
+  if (setup.until_us == default_us && !setup.script.empty() &&
+      setup.script.back().at_us > default_us)
+    setup.until_us = std::min(setup.script.back().at_us + default_us, check::search_end_max_us / 8);
+  return setup;
+}
+
+RunVerdict VerifyReport::verdict() const {
+  RunVerdict verdict = RunVerdict::as_expected;
+  for (const VerifiedProperty& property : properties) {
+    if (property.fails()) return RunVerdict::not_as_expected;
+    if (property.status() == VerifiedProperty::Status::not_tested) verdict = RunVerdict::undecided;
+  }
+  return verdict;
+}
+
+RunVerdict VerifyReport::verdict(const VerifyRequest& request) const {
+  const auto fails = [](const TriedVariation& one) {
+    return one.violated && one.consequence == Variation::Consequence::workload;
+  };
+  return request.is_robust && std::any_of(variations.begin(), variations.end(), fails)
+             ? RunVerdict::not_as_expected
+             : verdict();
+}
+
+Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyRequest& request,
+                                     const SearchControl& control,
+                                     const OnVerifyProgress& on_progress) {
+  if (is_recording(scenario.setup)) return recording_is_fixed();
+  if (scenario.setup.manual) {
+    return Error{phrase(
+        "a scenario in manual mode cannot be verified, because only its schedule delivers messages "
+        "and fires timers")};
+  }
+  Result<std::vector<VerifiedProperty>> properties = properties_to_verify(scenario, request);
+  if (!properties) return properties.failure();
+  Scenario trimmed = scenario;
+  trimmed.setup = check::without_late_entries(verified_setup(scenario.setup));
+  return Verifier(trimmed, request, control, on_progress, std::move(properties).value()).run();
+}
+
+}  // namespace netsplit

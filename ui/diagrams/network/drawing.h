@@ -1,0 +1,260 @@
+// The network as a picture: nodes by the shape of their role, links, partitions, messages on their
+// way, inboxes, and room for all the words. It draws a run the same for the window and for a file.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "core/base/names.h"
+#include "ui/diagrams/network/crowd.h"
+#include "ui/diagrams/network/lesson_focus.h"
+#include "ui/diagrams/network/link_routes.h"
+#include "ui/diagrams/network/lost_messages.h"
+#include "ui/diagrams/network/spoken_links.h"
+#include "ui/workspace/scene.h"
+
+namespace netsplit::ui {
+
+// A node of this radius has room for a second line inside it and for words below.
+inline constexpr float worded_radius_css = 24;
+
+class NetworkDrawing {
+ public:
+  // One line of an inbox: a message that waits, a timer that could fire, or how many more.
+  struct InboxRow {
+    Rect rect;
+    NodeId node;
+    std::int64_t message = -1;  // of moment.messages
+    std::int64_t timer = -1;    // among the node's timers
+    std::int32_t more = 0;
+    std::string text, from;
+    std::string control;  // its name among the window's controls
+  };
+
+  float head = 0;      // room for a heading, in pixels
+  Rect corner;         // what floats over its upper right corner; the nodes keep clear of it
+  bool alone = false;  // no tools and hints float over it
+  // For lessons:
+  bool bare = false;       // a window's stage without tools, hints or a narration line
+  bool dims_rest = false;  // dims whatever the lesson's step does not highlight
+  bool large = false;      // text of 16 px or more and larger nodes, as far as there is room
+  // For playgrounds: uses all of a wide region, and labels a message with only its type.
+  bool is_calm = false;
+  // The clock whose hand the user is dragging.
+  struct TurnedClock {
+    NodeId node;
+    Time by_us = 0;
+  } turned_clock;
+
+  // Finds a place for everything inside `rect`, in `places`, which is the scene's own. True when
+  // the nodes have been placed anew.
+  bool arrange(const Scene& scene, const Rect& rect, NetworkPlaces& places, bool fit);
+  // Requires: arranged. Finds room for the words first, and tells `places` of it.
+  void draw(const Scene& scene, Surface surface, NetworkPlaces& places);
+
+  // These require that the scene has been arranged.
+  // A simplified stage hides the links that have never carried a message.
+  bool shows_link(const Scene& scene, const LinkShown& link) const;
+  // With `lane`, the route of messages, which keep to the right of their link.
+  Route route_between(const Scene& scene, NodeId from, NodeId to, bool lane = false) const;
+  const std::vector<InboxRow>& inbox_rows() const { return rows_; }
+  // The area of the nodes and labels that have been drawn inside `rect`.
+  float covered(const Rect& rect) const;
+
+ protected:
+  // What lies under the pointer, by index where it has no number.
+  struct Hit {
+    NodeId node;
+    std::int64_t link = -1;     // of moment.links
+    std::int64_t message = -1;  // of moment.messages
+    std::int64_t row = -1;      // of rows_
+  };
+  // What a person is doing; nothing of it in a file.
+  struct Gesture {
+    Hit over;
+    NodeId turned = nobody;  // whose clock is being turned, to this drift
+    std::int64_t drift_ppm = 0;
+    ImVec2 pointer;
+  };
+  // What is written below a node.
+  struct Caption {
+    struct Line {
+      std::string text;
+      ImU32 color;
+      bool goes_on;  // in the next one
+    };
+    std::vector<Line> lines;
+    float x = 0, baseline = 0, width = 0;  // of the first line; the widest one's width
+    Rect rect() const;
+    void shorten();  // by its last line
+  };
+  // Where a node's name stands: in it, below it, or in a crowded ring outside.
+  struct NamePlace {
+    Type type;
+    Align align;
+    float x, baseline;
+    Rect rect;
+  };
+  // What hangs on a node's corners; without width where there is none.
+  struct Badges {
+    Rect token, epoch, lock, owner;
+  };
+  // The end of a node's log, as much of it as there is room for.
+  struct LogPlace {
+    Rect rect;
+    float cell;
+    std::int64_t count;
+    bool brief;  // its words are shortened
+  };
+
+  // drawing_room.cpp: where things stand
+  Rect open_within(const Scene& scene, const Rect& rect) const;
+  Rect area_within(const Scene& scene, const Rect& rect) const;
+  float magnification_for(const Scene& scene, const Rect& rect) const;
+  Rect crowd_area(const Scene& scene, Rect area) const;
+  void make_room_at_top(const Scene& scene);
+  void measure(const Scene& scene, NetworkPlaces& places);
+  bool crosses_link(const Scene& scene, const Rect& rect) const;
+  float message_part(const Scene& scene, const MessageView& message, const Route& route) const;
+  ImVec2 message_place(const Scene& scene, const MessageView& message, std::int32_t in_queue) const;
+  bool room_for(const Rect& rect) const;
+
+  // drawing.cpp: ground, links, nodes
+  // The surface for one node, and for what belongs to it.
+  Surface surface_of(std::size_t index) const;
+  static void draw_ground(const Rect& rect, Surface surface);
+  void place_scissors(const Scene& scene);
+  float scissors_part(const Scene& scene, NodeId from, NodeId to) const;
+  void draw_lesson_marks(const Scene& scene) const;
+  static float quiet_link_strength(const Scene& scene);
+  void draw_links(const Scene& scene) const;
+  void draw_nodes(const Scene& scene);
+  static bool is_filled(const Scene& scene, std::size_t index);  // as a leader is
+  void draw_node(const Scene& scene, std::size_t index);
+
+  // drawing_captions.cpp: names, what nodes believe, timers
+  void draw_name(const Scene& scene, std::size_t index) const;
+  NamePlace name_place(const Scene& scene, std::size_t index) const;
+  bool name_fits(const Scene& scene, std::size_t index) const;
+  ImVec2 outward(const Scene& scene, std::size_t index) const;
+  bool name_below(const Scene& scene, std::size_t index) const;
+  bool inside_fits(const Scene& scene, std::size_t index) const;
+  void clear_ground(const Scene& scene, const Rect& plate) const;
+  void draw_plates(const Scene& scene) const;
+  void draw_captions(const Scene& scene, std::size_t index);
+  void place_captions(const Scene& scene, NetworkPlaces& places);
+  Caption caption_below(const Scene& scene, std::size_t index) const;
+  bool lies_on(const Scene& scene, std::size_t index, const Rect& rect, bool lesson) const;
+  bool lies_clear(const Scene& scene, std::size_t index, const Rect& rect, bool lesson) const;
+  void find_room(const Scene& scene, std::size_t index);
+  void avoid_links(const Scene& scene, std::size_t index, float above);
+  float caption_opacity(const Scene& scene, const Rect& caption) const;
+  void draw_rings(const Scene& scene);
+  static bool shows_timer(const Scene& scene, const TimerView& timer);
+  bool has_ring(const Scene& scene, const TimerView& timer) const;
+  std::vector<float> reaches(const Scene& scene) const;
+  void find_spoken(const Scene& scene);
+  void draw_lease_caption(const Scene& scene, const TimerView& timer, int ring);
+  float foot_of(const Scene& scene, std::size_t index, bool lesson = true) const;
+
+  // drawing_state.cpp: the state that the protocol wants drawn in a node
+  static const viz::Cell* state_of(const Scene& scene, std::size_t index);
+  static std::string inside_text(const Scene& scene, std::size_t index);
+  static ImU32 inside_ink(const Scene& scene, std::size_t index);
+  void tint_by_state(const Scene& scene, std::size_t index) const;
+  void draw_votes(const Scene& scene, std::size_t index) const;
+
+  // drawing_badges.cpp: token, term, lock, log, clock, inbox
+  float badge_up(const Scene& scene, std::size_t index, float half_width, float half) const;
+  Badges badges_of(const Scene& scene, std::size_t index) const;
+  void draw_badges(const Scene& scene, std::size_t index);
+  static bool shows_logs(const Scene& scene);
+  void place_logs(const Scene& scene);
+  bool log_lies_clear(const Scene& scene, std::size_t index, const Rect& rect) const;
+  void draw_log(const Scene& scene, std::size_t index);
+  void draw_clock(const Scene& scene, std::size_t index);
+  ImVec2 clock_at(const Scene& scene, std::size_t index) const;
+  bool shows_clock(const Scene& scene, const NodeShown& node) const;
+  void place_inboxes(const Scene& scene);
+  Rect inbox_spot(const Scene& scene, std::size_t index, float width, float height) const;
+  float below_node(const Scene& scene, std::size_t index) const;
+  void draw_inboxes(const Scene& scene);
+
+  // drawing_clocks.cpp
+  void draw_clock_face(const Scene& scene, std::size_t index);
+
+  // drawing_messages.cpp
+  void draw_messages(const Scene& scene);
+  ImVec2 loss_place(const Scene& scene, const LostMessage& loss) const;
+  void draw_losses(const Scene& scene);
+  void draw_effects(const Scene& scene) const;
+
+  // drawing_labels.cpp: what messages carry, and which were lost
+  std::optional<Rect> place_label(const Scene& scene, ImVec2 at, ImVec2 size, bool near_only,
+                                  std::int8_t& side) const;
+  void draw_message_label(const Scene& scene, std::size_t index, bool chosen, std::size_t copies,
+                          std::vector<std::string>& drawn);
+  void draw_node_stamp(const Scene& scene, std::size_t index);
+  void draw_message_labels(const Scene& scene);
+  void draw_loss_labels(const Scene& scene);
+
+  // drawing_violation.cpp
+  static bool has_violation_mark(const Scene& scene, std::size_t index);
+  void draw_violation_marks(const Scene& scene);
+  void draw_violation_reason(const Scene& scene);
+  bool draw_latest_mark(const Scene& scene);
+
+  // drawing_zones.cpp
+  void draw_zones(const Scene& scene);
+
+  // drawing_partitions.cpp
+  static bool crosses_wall(const Scene& scene, const LinkShown& link);
+  void draw_islands(const Scene& scene);
+  void draw_island_captions(const Scene& scene);
+
+  Surface surface_ = nullptr;
+  LessonFocus focus_;
+  float magnification_ = 1;  // of all lengths and type, while arranging and drawing
+  Gesture gesture_;
+  Rect area_;  // inside the margins
+  Rect whole_;
+  Rect open_;                   // the part of it that no tools, words or buttons float over
+  std::vector<ImVec2> places_;  // thousandths
+  std::int32_t placed_count_ = -1;
+  std::string placed_scenario_;
+  std::vector<Position> placed_positions_;
+  TalkingRoles placed_talking_;
+  float zoom_ = 1;
+  ImVec2 pan_{0, 0};
+  Crowd crowd_;
+  ImVec2 crowd_legend_{0, 0};  // the largest that its legend was
+  SpokenLinks spoken_;
+  std::uint64_t spoken_in_ = 0;  // the opened run that it was collected in
+  LinkRoutes routes_;
+  std::vector<std::pair<LostMessage, ImVec2>> losses_;  // with the place of each mark
+  std::array<bool, enumerator_names<Shape>().size()> names_inside_{};  // by shape
+  std::vector<Caption> captions_;              // of each node; empty where there are too many
+  std::vector<std::optional<LogPlace>> logs_;  // of each node
+  std::vector<float> spoken_reach_;            // of the lesson's ring; 0 where there is none
+  std::vector<float> scissors_;                // of each link: how far from `a` they are, 0 to 1
+  std::vector<std::vector<ImVec2>> coasts_;    // of each island
+  std::vector<InboxRow> rows_;
+  std::vector<Rect> inboxes_;
+  std::vector<Rect> bar_rows_;  // of the node bar in the last frame; words keep clear of them
+  std::vector<Rect> taken_;     // by nodes and labels, so that the next label keeps clear
+  std::unordered_map<MessageId, std::int8_t> label_side_;
+};
+
+// A stage whose diagram places events by wall clocks draws its nodes as clock faces.
+bool shows_clock_faces(const Scene& scene);
+inline constexpr Time clock_turn_us = seconds(12);
+
+// "1 % fast", "120 ppm slow", "runs right".
+std::string drift_text(std::int64_t ppm);
+
+}  // namespace netsplit::ui

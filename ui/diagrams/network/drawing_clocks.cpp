@@ -1,0 +1,106 @@
+// Nodes as clock faces, for a stage that is about wall clocks.
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <string>
+
+#include "ui/diagrams/network/drawing.h"
+#include "ui/text/strings.h"
+#include "ui/toolkit/cells.h"
+#include "ui/toolkit/symbols.h"
+
+namespace netsplit::ui {
+namespace {
+
+// From the top, clockwise.
+float hand_angle(Time time_us) {
+  return 2 * pi * static_cast<float>(time_us % clock_turn_us) / static_cast<float>(clock_turn_us);
+}
+
+ImVec2 hand_direction(float angle) { return {std::sin(angle), -std::cos(angle)}; }
+
+// The sector between true time and the clock's time, up to one full turn.
+void draw_error_sector(Surface surface, ImVec2 center, float radius, Time true_us, Time error_us,
+                       ImU32 color) {
+  const float turns = static_cast<float>(error_us) / static_cast<float>(clock_turn_us);
+  const float sweep = 2 * pi * std::clamp(turns, -1.f, 1.f);
+  const int slices = 1 + static_cast<int>(std::abs(sweep) * 8);
+  const auto rim = [&](int slice) {
+    const float part = static_cast<float>(slice) / static_cast<float>(slices);
+    return center + hand_direction(hand_angle(true_us) + sweep * part) * radius;
+  };
+  for (int slice = 0; slice < slices; ++slice)
+    draw::triangle(surface, center, rim(slice), rim(slice + 1), color);
+}
+
+std::string error_text(Time error_us) {
+  const std::string size = clock_text(std::abs(error_us), 1);
+  return error_us > 0 ? t("{} ahead", {size}) : t("{} behind", {size});
+}
+
+}  // namespace
+
+bool shows_clock_faces(const Scene& scene) {
+  const Scenario& scenario = scene.scenario;
+  if (!scenario.playground || !scene.moment.detailed()) return false;
+  if (scenario.lesson_view.diagram.axis == DiagramAxis::wall_clock) return true;
+  return !scene.has_exercise() && std::find(scenario.views.begin(), scenario.views.end(),
+                                            "wall_clocks") != scenario.views.end();
+}
+
+void NetworkDrawing::draw_clock_face(const Scene& scene, std::size_t index) {
+  constexpr int ticks = 12;
+  constexpr Time visible_error_us = milliseconds(50);
+  const Palette& p = palette();
+  const NodeShown& node = scene.moment.nodes[index];
+  const ImVec2 center = scene.network.nodes[index];
+  const float radius = scene.network.node_radius;
+  const ImU32 color = node.condition == Condition::up ? cells::node_color(index) : p.muted;
+  const Time true_us = scene.timeline->cursor_us();
+  const Time elapsed_us = true_us - scene.session().now_us();
+  const bool is_turned = turned_clock.node.value == static_cast<std::int32_t>(index);
+  const Time error_us = node.wall_error_us + elapsed_us * node.drift_ppm / 1'000'000 +
+                        (is_turned ? turned_clock.by_us : 0);
+  const bool is_wrong = std::abs(error_us) >= visible_error_us;
+
+  const NodeId id{static_cast<std::int32_t>(index)};
+  if (scene.selected_node == id || std::count(scene.marked.begin(), scene.marked.end(), id) > 0)
+    surface_.disc(center, radius + px(7), with_alpha(p.sky, 0.2f));
+  surface_.disc(center, radius, p.node);
+  surface_.ring(center, radius, color, px(2.4f));
+  for (int tick = 0; tick < ticks; ++tick) {
+    const ImVec2 out = hand_direction(2 * pi * static_cast<float>(tick) / ticks);
+    surface_.line(center + out * (radius * 0.84f), center + out * (radius * 0.94f), p.muted,
+                  px(1.2f));
+  }
+  const float reach = radius * 0.78f;
+  if (is_wrong) {
+    draw_error_sector(surface_, center, reach, true_us, error_us, mix(p.node, p.orange, 0.3f));
+    draw::dashed(surface_, center, center + hand_direction(hand_angle(true_us)) * reach, p.muted,
+                 px(1.4f), px(4), px(3));
+  }
+  const ImVec2 tip = center + hand_direction(hand_angle(true_us + error_us)) * reach;
+  surface_.line(center, tip, color, px(3.5f));
+  surface_.disc(center, px(3), color);
+  surface_.disc(tip, px(is_turned ? 8 : 6), p.text);
+  symbols::condition(surface_, node.condition, center - ImVec2(0, radius * 0.4f), radius * 0.5f);
+
+  const auto write = [&](float y, Type type, ImU32 ink, const std::string& text) {
+    const float width = draw::text_width(type, text) + px(8);
+    const float x =
+        std::clamp(center.x - width / 2, whole_.x, std::max(whole_.x, whole_.right() - width));
+    const Rect line{x, y, width, px(17)};
+    draw::fill(surface_, line, with_alpha(p.ground, 0.85f), px(4));
+    draw::text_in(surface_, line, type, ink, text, Align::center);
+    taken_.push_back(line);
+  };
+  std::string time = format_wall_clock(true_us + error_us);
+  time.resize(time.size() - 2);  // tenths of a second
+  write(center.y - radius - px(21), Type::title, color, node.name);
+  write(center.y + radius + px(4), Type::mono, p.text, with_decimal_sign(time));
+  if (is_wrong) write(center.y + radius + px(21), Type::body, p.orange, error_text(error_us));
+  taken_.push_back(Rect{center.x, center.y, 0, 0}.grown(radius));
+  if (scene.stage.tool == Tool::clock) draw_clock(scene, index);  // shows the drift being set
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,255 @@
+#include "ui/screens/catalogue/catalogue_screen.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <utility>
+
+#include "core/base/names.h"
+#include "core/library/library.h"
+#include "ui/panels/top_bar.h"
+#include "ui/screens/catalogue/catalogue_search.h"
+#include "ui/screens/catalogue/catalogue_topics.h"
+#include "ui/screens/catalogue/course_progress.h"
+#include "ui/screens/catalogue/library_sections.h"
+#include "ui/screens/catalogue/own_sections.h"
+#include "ui/text/translation.h"
+#include "ui/toolkit/inputs.h"
+
+namespace netsplit::ui {
+namespace {
+
+constexpr std::array<std::pair<CatalogueSection, const char*>, 5> catalogue_sections{{
+    {CatalogueSection::topics, translatable("Topics")},
+    {CatalogueSection::course, translatable("Course")},
+    {CatalogueSection::challenges, translatable("Challenges")},
+    {CatalogueSection::designs, translatable("My designs")},
+    {CatalogueSection::free_play, translatable("Free play")},
+}};
+
+// Returns the command that opens the section if the button was pressed, or else "".
+std::string section_button(Controls& controls, CatalogueSection section, const Rect& rect,
+                           const ButtonLook& look) {
+  const std::string name(enumerator_name_of(section));
+  return button(controls, "catalogue." + name, rect, look) ? "start:" + name : "";
+}
+
+// The tile of the lesson or the challenge that the user comes from, or "".
+std::string control_of_open_run(const Workspace& workspace) {
+  if (!workspace.run_screen || workspace.run_screen == ScreenKind::lab) return {};
+  const CourseStep* step = find_in_course(workspace.scenario.id);
+  if (step == nullptr) return "start.challenge." + workspace.scenario.id;
+  // A reader who has finished the course should see the next suggestion, which is at the top.
+  if (first_unread_lesson(workspace.saved) == nullptr) return {};
+  return "start.lesson." + std::to_string(step - course().data());
+}
+
+void scroll_catalogue_by_keys(float view_height) {
+  const std::pair<ImGuiKey, float> steps[] = {{ImGuiKey_DownArrow, px(60)},
+                                              {ImGuiKey_UpArrow, -px(60)},
+                                              {ImGuiKey_PageDown, view_height * 0.9f},
+                                              {ImGuiKey_PageUp, -view_height * 0.9f}};
+  for (const auto& [key, distance] : steps) {
+    if (ImGui::IsKeyPressed(key)) ImGui::SetScrollY(ImGui::GetScrollY() + distance);
+  }
+}
+
+}  // namespace
+
+CatalogueScreen::CatalogueScreen(CatalogueSection section, CatalogueMemory& memory)
+    : PageScreen(ScreenKind::catalogue), memory_(memory) {
+  if (section == memory.section) return;
+  show_section(section);
+  reveals_open_run_ = section != CatalogueSection::topics;
+}
+
+void CatalogueScreen::show_section(CatalogueSection section) {
+  memory_.section = section;
+  memory_.query[0] = 0;
+  memory_.scroll_css = 0;
+  sets_scroll_ = true;
+  deleting_.clear();
+  building_ = nullptr;
+}
+
+std::optional<Status> CatalogueScreen::command(Workspace& workspace, std::string_view name,
+                                               std::string_view argument) {
+  if (name != "start" || argument.empty()) return std::nullopt;
+  const Result<CatalogueSection> section = catalogue_section_named(argument);
+  if (!section) return std::nullopt;
+  show_section(section.value());
+  workspace.changed();
+  return Done{};
+}
+
+std::string CatalogueScreen::short_address(const Workspace& /*workspace*/) const {
+  return address_of_catalogue(memory_.section);
+}
+
+void CatalogueScreen::write_mirror(JsonBuilder& out, Workspace& /*workspace*/) {
+  out.key("catalogue").open('{').key("section").text(enumerator_name_of(memory_.section));
+  out.key("query").text(memory_.query).close('}');
+}
+
+// The host reads its storage for the list, which is too slow for every frame. Another tab may
+// change the list, so the copy expires.
+const std::vector<SavedDesign>& CatalogueScreen::designs(const Workspace& workspace) {
+  if (workspace.host.designs && workspace.now_s >= designs_expire_s_) {
+    designs_ = workspace.host.designs();
+    designs_expire_s_ = workspace.now_s + 0.5;
+  }
+  return designs_;
+}
+
+std::string CatalogueScreen::draw_sidebar(Workspace& workspace, const Rect& rect) {
+  begin_region("catalogue sidebar", rect, palette().ground, Region::scrolls);
+  const float width = px(228);
+  Column column(rect.right() - width - px(4), rect.y + px(18) - ImGui::GetScrollY(), width);
+  const float height = px(workspace.touch ? 44 : 38);
+  const bool is_searching = memory_.query[0] != 0;
+  std::string command;
+  for (const auto& [section, title] : catalogue_sections) {
+    command += section_button(workspace.controls, section, column.take(height),
+                              {.label = t(title),
+                               .plain = true,
+                               .on = section == memory_.section && !is_searching,
+                               .left = true,
+                               .type = Type::strong});
+  }
+  if (memory_.section == CatalogueSection::topics && !is_searching) {
+    const Rect rule = column.take(px(25));
+    draw::fill(ImGui::GetWindowDrawList(), {rule.x + px(11), rule.y + px(12), rule.w - px(22), 1},
+               palette().line);
+    for (std::size_t i = 0; i < catalogue_topics().size(); ++i) {
+      const ButtonLook look{.label = t(catalogue_topics()[i].title),
+                            .plain = true,
+                            .on = i == topic_in_view_,
+                            .left = true};
+      if (button(workspace.controls, "start.topic." + std::to_string(i),
+                 column.take(px(workspace.touch ? 44 : 32)), look))
+        wanted_topic_ = i;
+    }
+  }
+  end_region();
+  return command;
+}
+
+std::string CatalogueScreen::draw_tabs(Workspace& workspace, const Rect& rect) const {
+  const Type type = rect.w < px(460) ? Type::caption : Type::body;
+  float spare = rect.w;
+  for (const auto& [section, title] : catalogue_sections) spare -= draw::text_width(type, t(title));
+  Rect tab{rect.x, rect.y, 0, rect.h};
+  std::string command;
+  for (const auto& [section, title] : catalogue_sections) {
+    tab.x = tab.right();
+    tab.w = draw::text_width(type, t(title)) + spare / catalogue_sections.size();
+    const bool is_shown = section == memory_.section && memory_.query[0] == 0;
+    command += section_button(workspace.controls, section, tab,
+                              {.label = t(title), .plain = true, .on = is_shown, .type = type});
+  }
+  return command;
+}
+
+bool CatalogueScreen::draw_search_field(Workspace& workspace, const Rect& rect) {
+  // On a phone, the keyboard would cover the topics.
+  if (std::exchange(is_first_frame_, false) && memory_.section == CatalogueSection::topics &&
+      !workspace.touch)
+    ImGui::SetKeyboardFocusHere();
+  const std::string before = memory_.query;
+  const bool entered =
+      search_field(workspace.controls, "start.query", rect,
+                   t("Search for a topic, a protocol or an author"), memory_.query);
+  if (before != memory_.query) {
+    memory_.scroll_css = 0;
+    sets_scroll_ = true;
+  }
+  return entered;
+}
+
+void CatalogueScreen::draw_section(CataloguePage& page) {
+  switch (memory_.section) {
+    case CatalogueSection::topics:
+      topic_in_view_ = topics_section(page, memory_.unfolded, std::exchange(wanted_topic_, {}));
+      break;
+    case CatalogueSection::course:
+      course_section(page);
+      break;
+    case CatalogueSection::challenges:
+      challenges_section(page);
+      break;
+    case CatalogueSection::designs:
+      designs_section(page, designs(page.workspace), deleting_);
+      break;
+    case CatalogueSection::free_play:
+      free_play_section(page, building_);
+      break;
+  }
+}
+
+// The contents take the horizontal extent of `lane`.
+CatalogueAction CatalogueScreen::draw_page(Workspace& workspace, const Rect& rect, const Rect& lane,
+                                           bool opens_first_hit) {
+  if (std::exchange(sets_scroll_, false)) ImGui::SetNextWindowScroll({0, px(memory_.scroll_css)});
+  begin_region("catalogue", rect, palette().ground, Region::scrolls);
+  memory_.scroll_css = ImGui::GetScrollY() / px(1);
+  const bool is_covered =
+      workspace.overlay != Overlay::none || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);
+  if (!is_covered) scroll_catalogue_by_keys(rect.h);
+  CataloguePage page{workspace, Column(lane.x, rect.y - ImGui::GetScrollY(), lane.w)};
+  if (std::exchange(reveals_open_run_, false)) page.revealed = control_of_open_run(workspace);
+  if (memory_.query[0] == 0) {
+    draw_section(page);
+  } else {
+    const std::vector<CatalogueTile> hits =
+        search_catalogue(workspace, search_, designs(workspace), memory_.query);
+    page.column.skip(8);
+    if (hits.empty()) page.paragraph(t("No matches."));
+    page.grid(hits, 2);
+    if (opens_first_hit && !hits.empty()) page.chosen = hits.front().open;
+  }
+  ImGui::SetCursorScreenPos({lane.x, page.column.y() + px(16)});
+  ImGui::Dummy({1, 1});
+  end_region();
+  return page.chosen;
+}
+
+void CatalogueScreen::draw(Workspace& workspace, const Rect& window) {
+  const bool has_sidebar = window.w >= px(960);
+  workspace.places = {};
+  workspace.places.form = has_sidebar ? Form::wide : Form::narrow;
+  workspace.places.canvas = window;
+  const Rect bar{window.x, window.y, window.w, top_bar_height()};
+  std::string command = top_bar(workspace, bar, {.title = std::string(t("Catalogue"))});
+
+  const float margin = std::max(0.f, std::round((window.w - px(1400)) / 2));
+  const Rect sidebar{window.x, bar.bottom(), has_sidebar ? margin + px(248) : 0, window.h - bar.h};
+  const float padding = px(has_sidebar ? 28 : 16);
+  const Rect lane{sidebar.right() + padding, bar.bottom() + px(has_sidebar ? 16 : 8),
+                  window.w - sidebar.w - margin - 2 * padding, px(44)};
+  // Without a sidebar, the sections are tabs beside the search field, or else below it.
+  Rect field = lane;
+  Rect tabs{lane.x - px(6), lane.bottom() + px(6), lane.w + px(12), lane.h};
+  if (!has_sidebar && lane.w >= px(760)) {
+    field.w -= px(480);
+    tabs = {field.right() + px(10), lane.y, px(470), lane.h};
+  }
+  const float head_bottom = (has_sidebar ? field : tabs).bottom() + px(8);
+  const Rect head = Rect::between({sidebar.right(), bar.bottom()}, {window.right(), head_bottom});
+
+  begin_region("catalogue head", head, palette().ground);
+  const bool entered = draw_search_field(workspace, field);
+  if (!has_sidebar) command += draw_tabs(workspace, tabs);
+  end_region();
+  if (has_sidebar) command += draw_sidebar(workspace, sidebar);
+  const CatalogueAction chosen =
+      draw_page(workspace, Rect::between({head.x, head.bottom()}, window.max()), lane, entered);
+
+  if (chosen) {
+    designs_expire_s_ = 0;
+    chosen(workspace);
+  } else if (!command.empty()) {
+    workspace.command(command, {});
+  }
+}
+
+}  // namespace netsplit::ui

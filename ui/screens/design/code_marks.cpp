@@ -1,0 +1,161 @@
+#include "ui/screens/design/code_marks.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <set>
+
+#include "core/run/script_bundle.h"
+#include "ui/text/strings.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui {
+namespace {
+
+std::vector<std::string_view> source_lines(std::string_view source) {
+  std::vector<std::string_view> lines;
+  for (std::size_t begin = 0; begin <= source.size();) {
+    const std::size_t end = std::min(source.find('\n', begin), source.size());
+    lines.push_back(source.substr(begin, end - begin));
+    begin = end + 1;
+  }
+  return lines;
+}
+
+// A line with several calls gets the mark of the least tested one.
+std::vector<CodeMark> marks_of_calls(const std::vector<JobCall>& calls, std::string_view source) {
+  const std::vector<BundledFile> files = bundled_files(source);
+  std::vector<CodeMark> marks;
+  for (const JobCall& call : calls) {
+    const auto file = std::find_if(files.begin(), files.end(),
+                                   [&](const BundledFile& one) { return one.path == call.file; });
+    CodeMark mark{call.line + (file == files.end() ? 0 : file->lines_before), CodeMark::Kind::tried,
+                  std::string(t("Verify tried this call"))};
+    if (!call.has_run)
+      mark = {mark.line, CodeMark::Kind::not_run, std::string(t("never ran"))};
+    else if (std::count(call.happened.begin(), call.happened.end(), fuzz::CallOutcome::succeeded) ==
+             0)
+      mark = {mark.line, CodeMark::Kind::no_success, std::string(t("never succeeded"))};
+    const auto same = std::find_if(marks.begin(), marks.end(),
+                                   [&](const CodeMark& one) { return one.line == mark.line; });
+    if (same == marks.end())
+      marks.push_back(mark);
+    else if (same->kind == CodeMark::Kind::tried)
+      *same = mark;
+  }
+  return marks;
+}
+
+void draw_code_mark(Surface surface, const CodeMark& mark, const Rect& row) {
+  using Kind = CodeMark::Kind;
+  const Palette& p = palette();
+  const ImVec2 sign{row.x + px(9), row.center().y};
+  if (mark.kind == Kind::tried) {
+    draw::fill(surface, {row.x + px(5), row.y + px(2), px(4), row.h - px(4)}, p.green, px(2));
+  } else if (mark.kind == Kind::fault || mark.kind == Kind::step) {
+    const bool is_fault = mark.kind == Kind::fault;
+    const ImU32 ink = is_fault ? p.vermilion : p.sky;
+    draw::fill(surface, row, with_alpha(ink, 0.16f));
+    draw_icon(surface, is_fault ? Icon::cross : Icon::chevron_right, sign, px(9), ink);
+  } else {
+    draw_icon(surface, Icon::warning, sign, px(11), p.orange);
+  }
+}
+
+}  // namespace
+
+std::vector<CodeMark> code_marks(const Workspace& workspace, const DesignLoop& loop) {
+  if (loop.state().page == ResultPage::verdict) {
+    const DesignVerdict* verdict = loop.current_verdict(workspace);
+    if (verdict == nullptr) return {};
+    return marks_of_calls(verdict->result.calls, *code_of(workspace));
+  }
+  const Explanation* explanation = workspace.sequence.explanation.get();
+  if (explanation == nullptr) return {};
+  std::vector<CodeMark> marks;
+  if (!explanation->property.empty()) {
+    for (const int line : explanation->fault_lines)
+      marks.push_back(
+          {line, CodeMark::Kind::fault, std::string(t("The violation involves this line"))});
+  }
+  const std::size_t row = workspace.sequence.row;
+  if (row < explanation->steps.size() && explanation->steps[row].line > 0) {
+    marks.push_back({explanation->steps[row].line, CodeMark::Kind::step,
+                     t("Step {} of {}", {row + 1, explanation->steps.size()})});
+  }
+  return marks;
+}
+
+void move_marks(std::vector<CodeMark>& marks, std::string_view before, std::string_view after) {
+  const std::vector<std::string_view> old_lines = source_lines(before);
+  const std::vector<std::string_view> new_lines = source_lines(after);
+  const auto head =
+      std::mismatch(old_lines.begin(), old_lines.end(), new_lines.begin(), new_lines.end()).first -
+      old_lines.begin();
+  const auto tail =
+      std::mismatch(old_lines.rbegin(), old_lines.rend(), new_lines.rbegin(), new_lines.rend())
+          .first -
+      old_lines.rbegin();
+  for (CodeMark& mark : marks) {
+    if (mark.line > head && mark.line > std::ssize(old_lines) - tail)
+      mark.line += std::ssize(new_lines) - std::ssize(old_lines);
+  }
+}
+
+bool replaces_most_lines(std::string_view before, std::string_view after) {
+  const std::vector<std::string_view> new_lines = source_lines(after);
+  const std::set<std::string_view> kept(new_lines.begin(), new_lines.end());
+  int balance = 0;
+  for (const std::string_view line : source_lines(before)) {
+    const bool has_words = line.find_first_not_of(" \t\r{}()[];,") != line.npos;
+    if (has_words) balance += kept.contains(line) ? -1 : 1;
+  }
+  return balance > 0;
+}
+
+void CodeListing::frame(std::string_view source, const std::vector<CodeMark>& marks,
+                        const Rect& rect) {
+  begin_region("code", rect, palette().panel, Region::scrolls);
+  const Surface surface = ImGui::GetWindowDrawList();
+  const float gutter = px(52);
+  Column column(rect.x, rect.y + px(10) - ImGui::GetScrollY(), rect.w);
+  const bool has_focus = !marks.empty() && marks.back().kind != CodeMark::Kind::tried;
+  const std::int64_t focus = has_focus ? marks.back().line : 0;
+  std::int64_t number = 0;
+  for (const std::string_view line : source_lines(source)) {
+    ++number;
+    const float width = rect.w - gutter - px(12);
+    const std::size_t spaces = std::min(line.find_first_not_of(" \t"), line.size());
+    const float indent =
+        std::min(static_cast<float>(spaces) * draw::text_width(Type::mono, " "), width / 2);
+    const std::string_view code = line.substr(spaces);
+    const float line_h = face(Type::mono).line;
+    const Rect row = column.take(
+        std::max(line_h, draw::paragraph(nullptr, 0, 0, width - indent, Type::mono, 0, code)));
+    if (number == focus && focus != revealed_line_ &&
+        (row.y < rect.y || row.bottom() > rect.bottom()))
+      ImGui::SetScrollY(ImGui::GetScrollY() + row.y - rect.center().y);
+    if (!row.overlaps(rect)) continue;
+    for (const CodeMark& mark : marks) {
+      if (mark.line != number) continue;
+      const bool has_text =
+          mark.kind == CodeMark::Kind::not_run || mark.kind == CodeMark::Kind::no_success;
+      draw_code_mark(surface, mark, row);
+      if (has_text) {
+        const Rect note = column.take(line_h);
+        draw::text_in(surface, {note.x + gutter + indent, note.y, width - indent, note.h},
+                      Type::caption, palette().orange, mark.text);
+      }
+    }
+    draw::text_in(surface, {row.x, row.y, gutter - px(10), line_h}, Type::mono_small,
+                  palette().muted, std::to_string(number), Align::right);
+    draw::paragraph(surface, row.x + gutter + indent, row.y, width - indent, Type::mono,
+                    palette().text, code);
+  }
+  revealed_line_ = focus;
+  ImGui::SetCursorScreenPos({rect.x, column.y() + px(8)});
+  ImGui::Dummy({1, 1});
+  end_region();
+}
+
+}  // namespace netsplit::ui

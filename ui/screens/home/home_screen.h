@@ -1,0 +1,37 @@
+// The first screen: a live Raft cluster to break, one sentence, and the ways into everything else.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "ui/screens/home/home_demo.h"
+#include "ui/workspace/screen.h"
+
+namespace netsplit::ui {
+
+class HomeScreen : public PageScreen {
+ public:
+  HomeScreen() : PageScreen(ScreenKind::home) {}
+
+  void enter(Workspace& workspace) override;
+  void advance(Workspace& workspace, double dt_s) override { demo_->advance(workspace, dt_s); }
+  void draw(Workspace& workspace, const Rect& window) override;
+  void write_mirror(JsonBuilder& out, Workspace& /*workspace*/) override {
+    demo_->write_state(out);
+  }
+  std::string short_address(const Workspace& workspace) const override;
+  bool is_moving(const Workspace& /*workspace*/) const override { return demo_->moving(); }
+
+ private:
+  float navigation(Workspace& workspace, const Rect& room);
+  void main_buttons(Workspace& workspace, Column& column);
+  void further_offers(Workspace& workspace, Column& column);
+  void wide_hero(Workspace& workspace, Column& column, float height);
+  void narrow_hero(Workspace& workspace, Column& column);
+
+  std::unique_ptr<HomeDemo> demo_;  // a run of its own, so that the user's run is left alone
+  std::string command_;             // given in this frame, and carried out at its end
+  bool has_drawn_ = false;
+};
+
+}  // namespace netsplit::ui

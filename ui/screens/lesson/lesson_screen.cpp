@@ -1,0 +1,200 @@
+#include "ui/screens/lesson/lesson_screen.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "core/library/library.h"
+#include "ui/screens/lesson/lesson_frame.h"
+#include "ui/screens/lesson/lesson_mirror.h"
+#include "ui/screens/lesson/lesson_text.h"
+#include "ui/text/strings.h"
+#include "ui/workspace/link_view.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui {
+namespace {
+
+void draw_time_line(const Scene& scene, LessonGuide& guide, Controls& controls, const Rect& rect) {
+  begin_region("lesson time line", rect, palette().ground);
+  const PageTransition& transition = scene.stage.transition;
+  const bool can_replay = transition.from_us < transition.to_us;
+  if (button(controls, "guide.replay", {rect.x + px(8), rect.y, rect.h, rect.h},
+             {.icon = Icon::restart,
+              .tip = t("Play this step again"),
+              .plain = true,
+              .enabled = can_replay}))
+    guide.replay();
+  const Rect track = Rect::between({rect.x + rect.h + px(21), rect.y}, rect.max());
+  if (const auto time_us =
+          draw_time_track(scene, controls, track, transition.to_us, lesson_length_us(scene)))
+    guide.rewind(*time_us);
+  end_region();
+}
+
+}  // namespace
+
+void LessonScreen::enter(Workspace& workspace) {
+  std::size_t page = first_page_.value_or(0);
+  if (!first_page_) {
+    const Time now_us = workspace.timeline->cursor_us();
+    if (now_us > 0) page = workspace.lesson.page;
+    if (bookmark_.opened == workspace.opened && bookmark_.time_us == now_us) page = bookmark_.page;
+    if (workspace.embedded) page = 0;
+    back_to_lesson(workspace);
+  }
+  guide_.emplace(workspace, page, bookmark_);
+}
+
+void LessonScreen::leave(Workspace& /*workspace*/) { bookmark_ = guide_->close(); }
+
+void LessonScreen::advance(Workspace& workspace, double dt_s) {
+  guide_->advance(dt_s);
+  if (std::exchange(page_in_address_, workspace.lesson.page) != workspace.lesson.page)
+    workspace.changed();
+}
+
+std::optional<Status> LessonScreen::command(Workspace& workspace, std::string_view name,
+                                            std::string_view argument) {
+  if (name == "lesson" || name == "answer") {
+    const Result<std::int64_t> number = parse_integer(argument, 0, INT64_MAX);
+    if (!number) return number.failure();
+    const auto index = static_cast<std::size_t>(number.value());
+    if (name == "answer")
+      guide_->answer(index);
+    else
+      guide_->jump(std::min(index, last_page(workspace)) + 1);
+  } else if (name == "lesson_next") {
+    guide_->next();
+  } else if (name == "lesson_previous") {
+    guide_->jump(std::max<std::size_t>(workspace.lesson.page, 1) - 1);
+  } else if (name == "lesson_restart") {
+    guide_->restart();
+  } else if (name == "lesson_show") {
+    const LessonStep* step = step_told(workspace);
+    if (step != nullptr && step->wait) guide_->next();
+  } else {
+    return std::nullopt;
+  }
+  return Done{};
+}
+
+bool LessonScreen::is_rewound(const Scene& scene) const {
+  return !guide_->is_moving() && scene.timeline->cursor_us() < scene.stage.transition.to_us;
+}
+
+std::string LessonScreen::short_address(const Workspace& workspace) const {
+  const Scenario* listed = find_scenario(workspace.scenario.id);
+  if (listed == nullptr || !(*listed == workspace.scenario) || is_rewound(workspace)) return {};
+  const std::size_t page = workspace.lesson.page;
+  return "#" + listed->id + (page == 0 ? "" : "/" + std::to_string(page));
+}
+
+// The tasks that the reader has done are not part of the lesson.
+ShareLink LessonScreen::link(const Workspace& workspace) const {
+  ShareLink link;
+  link.scenario = workspace.scenario;
+  if (workspace.lesson.page > 0) link.view["page"] = std::to_string(workspace.lesson.page);
+  if (is_rewound(workspace)) link.view["at"] = std::to_string(workspace.timeline->cursor_us());
+  return link;
+}
+
+bool LessonScreen::restore(Workspace& /*workspace*/, LinkView& view) {
+  if (const auto page = take_number(view, "page"))
+    guide_->jump(static_cast<std::size_t>(std::min<std::int64_t>(*page, INT32_MAX)));
+  if (guide_->is_moving()) return false;
+  if (const auto time_us = take_number(view, "at")) guide_->rewind(*time_us);
+  return true;
+}
+
+bool LessonScreen::is_moving(const Workspace& /*workspace*/) const { return guide_->is_moving(); }
+
+bool LessonScreen::is_seeking(const Workspace& /*workspace*/) const {
+  return guide_->is_moving() && !guide_->is_animated();
+}
+
+void LessonScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
+  out.key("page").number(static_cast<std::int64_t>(workspace.lesson.page));
+  out.key("last_page").number(static_cast<std::int64_t>(last_page(workspace)));
+  out.key("moving").flag(guide_->is_moving());
+  std::vector<std::string> stage_text;
+  if (has_design_stage(workspace) && !guide_->is_moving())
+    stage_text = design_step_text(design_stage_.explanation(workspace));
+  write_lesson(out, workspace,
+               [&] { write_lesson_page(out, workspace, next_action(workspace), stage_text); });
+}
+
+std::string LessonScreen::draw_text(Scene& scene, Controls& controls, const Rect& rect,
+                                    bool compact) {
+  begin_region("lesson text", rect, palette().panel, Region::scrolls);
+  if (std::exchange(scrolled_for_page_, scene.lesson.page) != scene.lesson.page)
+    ImGui::SetScrollY(0);
+  const float margin = px(compact ? 16 : 32);
+  const float top = rect.y - ImGui::GetScrollY();
+  const bool centred = page_kind(scene) == LessonPage::takeaway && !compact;
+  float above_css = compact ? 10 : 24;
+  if (centred) above_css = 72;
+  const float width = std::min(rect.w - 2 * margin, centred ? px(680) : rect.w);
+  Column column(rect.x + std::round((rect.w - width) / 2), top + px(above_css), width);
+  std::string command = draw_lesson_page(scene, controls, column, compact);
+  text_height_ = column.y() + px(4) - top;
+  ImGui::SetCursorScreenPos({rect.x, column.y()});
+  ImGui::Dummy({1, 1});
+  end_region();
+  return command;
+}
+
+// A lesson offers only the action that its task asks for.
+std::string LessonScreen::draw_stage(Scene& scene, Controls& controls, const Rect& rect) {
+  if (has_design_stage(scene)) {
+    draw_time_line(scene, *guide_, controls, design_stage_.draw(scene, controls, rect));
+    return {};
+  }
+  const LessonStep* step = step_told(scene);
+  const bool has_task = step != nullptr && step->wait && !guide_->is_moving();
+  Offers offers;
+  if (has_task && step->wait->input) offers = listed_offers(scene, {*step->wait->input});
+  if (has_task) offers.hint = phrase("Your task: {}", {task_words(scene, *step)});
+  offers.are_ringed = true;
+  const LessonStage::Drawn drawn = stage_.draw(scene, controls, rect, offers);
+  draw_time_line(scene, *guide_, controls, drawn.time_line);
+  if (drawn.chosen.empty()) return {};
+  guide_->choose_move(drawn.chosen.front());
+  return "lesson_show";
+}
+
+// A reader who turns the pages with Enter arrives at a question's first answer, not at Skip.
+void LessonScreen::focus_question(const Scene& scene, Controls& controls) {
+  const LessonStep* step = step_told(scene);
+  const bool asks =
+      step != nullptr && !step->answers.empty() && !scene.stage.transition.is_arriving;
+  const bool was_asking = std::exchange(asks_, asks);
+  if (!asks || scene.overlay != Overlay::none) return;
+  const bool enters = controls.focus.empty() && ImGui::IsKeyPressed(ImGuiKey_Enter, false);
+  if (enters || (!was_asking && !controls.focus.empty() && controls.focus != "guide.back"))
+    controls.focus_on("guide.answer.0");
+}
+
+void LessonScreen::draw(Workspace& workspace, const Rect& window) {
+  Controls& controls = workspace.controls;
+  const LessonPage kind = page_kind(workspace);
+  const LessonPlaces at = lesson_places(workspace, window, text_height_,
+                                        kind == LessonPage::takeaway || kind == LessonPage::recap);
+  const bool has_stage = at.stage.w > 0 && at.stage.h > 0;
+  workspace.places = {};
+  workspace.places.form = at.compact ? Form::narrow : Form::wide;
+  workspace.places.canvas = has_stage ? at.stage : window;
+  const NextAction next = next_action(workspace);
+  focus_question(workspace, controls);
+  std::string command = page_keys(workspace, controls, next);
+  const auto take = [&](std::string wanted) {
+    if (!wanted.empty()) command = std::move(wanted);
+  };
+  take(draw_text(workspace, controls, at.text, at.compact));
+  take(draw_page_buttons(controls, at, workspace.lesson.page > 0, next));
+  if (has_stage) take(draw_stage(workspace, controls, at.stage));
+  take(draw_lesson_top_bar(workspace, at));
+  if (!command.empty()) workspace.command(command, {});
+}
+
+}  // namespace netsplit::ui

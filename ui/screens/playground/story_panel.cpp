@@ -1,0 +1,262 @@
+#include "ui/screens/playground/story_panel.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "core/base/names.h"
+#include "core/library/library.h"
+#include "core/scenario/playgrounds/remedy.h"
+#include "ui/panels/panels.h"
+#include "ui/screens/playground/story_status.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+#include "ui/toolkit/cells.h"
+#include "ui/toolkit/sliders.h"
+#include "ui/workspace/knobs.h"
+#include "ui/workspace/live.h"
+
+namespace netsplit::ui {
+namespace {
+
+constexpr float status_padding_css = 11;
+
+// Everything that the panel says, derived from the present run and its first open goal.
+struct PanelText {
+  StoryStatus status;
+  std::string note;
+  std::optional<StageAction> main;
+  std::vector<StageAction> others;
+  bool is_finished = false;  // the note is the conclusion
+};
+
+// The first sentence of a summary is the challenge on the playground's card.
+std::string_view introduction_of(const Scenario& scenario) {
+  const std::string_view summary = translated(scenario, scenario.summary);
+  const std::size_t rest = summary.find(". ");
+  const bool has_goals = !scenario.playground->goals.empty();
+  return has_goals && rest != std::string_view::npos ? summary.substr(rest + 2) : summary;
+}
+
+// A node that is blocked despite the remedy shows no reason, so the remedy's goal must supply one.
+const Goal* goal_of_failed_unblocking(const Scene& scene, const Story& story) {
+  const Outcomes* outcomes = story.comparison.outcomes(scene);
+  if (outcomes == nullptr || outcomes->trial.verdict != TrialVerdict::failed ||
+      story.report().status != LiveStatus::blocked)
+    return nullptr;
+  for (const Goal& goal : scene.scenario.playground->goals) {
+    if (goal.status == LiveStatus::prevented) return &goal;
+  }
+  return nullptr;
+}
+
+PanelText panel_text(const Workspace& workspace, const Story& story) {
+  const Scenario& scenario = workspace.scenario;
+  PanelText text{story_status(workspace, story), {}, next_move(workspace, story), {}};
+  text.others = other_moves(workspace, story, text.main);
+  const std::string& conclusion = scenario.playground->conclusion;
+  const bool has_open_goal = story.goals.open_goal(workspace) != nullptr;
+  text.is_finished = !has_open_goal && !conclusion.empty();
+  if (text.is_finished) {
+    text.note = translated(scenario, conclusion);
+  } else if (const Goal* unblocking = goal_of_failed_unblocking(workspace, story)) {
+    text.note = translated(scenario, unblocking->hint);
+  } else if (const Goal* goal = story.goals.confirmed(workspace)) {
+    text.note = useless_replay_text(workspace, story);
+    if (text.note.empty()) text.note = translated(scenario, goal->confirmation);
+  } else if (has_open_goal) {
+    text.note = missed_goal_text(workspace, story);
+  }
+  if (text.note.empty()) text.note = introduction_of(scenario);
+  return text;
+}
+
+bool is_suggestion(const std::optional<StageAction>& action) {
+  return action && action->name.starts_with("suggestion.");
+}
+
+void draw_note(Workspace& workspace, std::string_view note, Column& column, float lines_min) {
+  const float top = column.y();
+  column.paragraph(Type::body, palette().text, note);
+  workspace.controls.add_text(OutlineRole::text, note);
+  column.advance(std::max(0.f, top + lines_min * face(Type::body).line - column.y()) + px(8));
+}
+
+std::string draw_lesson_link(Workspace& workspace, Column& column) {
+  const Scenario* lesson = find_listed(workspace.scenario.playground->lesson);
+  if (lesson == nullptr || workspace.embedded) return {};
+  const std::string label = t("Lesson: {}", {translated(*lesson, lesson->title)});
+  const ButtonLook look{.icon = Icon::chevron_right, .label = label, .on = true, .left = true};
+  const Rect row = column.take(button_height(look, column.width(), control_row_height(workspace)));
+  column.skip(8);
+  return button(workspace.controls, "status.lesson", row, look) ? "learn:" + lesson->id : "";
+}
+
+struct StatusButton {
+  const StageAction* action;
+  ButtonLook look;
+  Rect rect;  // relative to the first row
+};
+
+// The second button shrinks to its icon if the main button needs the room, and moves to a second
+// row if the main label would still be cut short. Requires: at most two actions.
+std::vector<StatusButton> lay_out_buttons(const std::vector<StageAction>& actions, float width,
+                                          float row_height) {
+  if (actions.empty()) return {};
+  const StageAction& first = actions.front();
+  StatusButton main{&first, {.label = first.label, .loud = first.on}, {0, 0, width, row_height}};
+  std::vector<StatusButton> buttons;
+  if (actions.size() > 1) {
+    const StageAction& second = actions.back();
+    ButtonLook look{.label = second.label};
+    if (button_width(main.look) + px(6) + button_width(look) > width) {
+      const Icon icon = second.name == "status.heal" ? Icon::link : Icon::compare;
+      look = {.icon = second.name == "status.continue" ? Icon::play : icon, .tip = second.label};
+    }
+    const float aside = std::max(row_height, button_width(look));
+    const float rest = width - aside - px(6);
+    if (draw::text_width(first.on ? Type::strong : Type::small, first.label) + px(8) > rest) {
+      buttons = {{&second, {.label = second.label}, {0, row_height + px(6), width, row_height}}};
+    } else {
+      buttons = {{&second, look, {width - aside, 0, aside, row_height}}};
+      main.rect.w = rest;
+    }
+  }
+  if (button_width(main.look) > main.rect.w) main.look.type = Type::small;
+  buttons.insert(buttons.begin(), main);
+  return buttons;
+}
+
+// On a large screen the card has a fixed height, so that the controls below it stay in place. A
+// suggestion then stays in its list as the main button.
+std::string draw_status(Workspace& workspace, const PanelText& text, Column& column, bool compact) {
+  const Palette& p = palette();
+  const StoryStatus& status = text.status;
+  const float height_min = compact ? 0 : px(146);
+  std::vector<StageAction> actions;
+  if (text.main && (compact || !is_suggestion(text.main)))
+    actions.emplace_back(*text.main).on = true;
+  actions.insert(actions.end(), text.others.begin(), text.others.end());
+  if (actions.size() > 2) actions.resize(2);
+  const float padding = px(status_padding_css);
+  const float width = column.width() - 2 * padding;
+  const std::vector<StatusButton> buttons =
+      lay_out_buttons(actions, width, control_row_height(workspace));
+  const float buttons_height = buttons.empty() ? 0 : buttons.back().rect.bottom();
+  const ImU32 ink = cells::ink(status.tone, p.text);
+  const auto write = [&](Surface surface, float x, float top) {
+    float y = top + draw::paragraph(surface, x + px(20), top, width - px(20), Type::strong, ink,
+                                    status.headline);
+    if (!status.sentence.empty())
+      y += px(2) +
+           draw::paragraph(surface, x, y + px(2), width, Type::body, p.text, status.sentence);
+    if (!status.price.empty())
+      y +=
+          px(2) + draw::paragraph(surface, x, y + px(2), width, Type::body, p.orange, status.price);
+    return y - top;
+  };
+  const float height =
+      write(nullptr, 0, 0) + 2 * padding + (buttons.empty() ? 0 : buttons_height + px(8));
+  Rect card = column.take(std::max(height, height_min));
+  card.h = height;
+  const Surface surface = ImGui::GetWindowDrawList();
+  const bool is_neutral = status.tone == viz::Status::plain;
+  draw::card(surface, card, is_neutral ? p.strong_line : ink,
+             mix(p.panel, ink, is_neutral ? 0.03f : 0.08f), px(9));
+  draw_icon(surface, is_neutral ? Icon::tilde : cells::sign(status.tone),
+            {card.x + padding + px(7), card.y + padding + face(Type::strong).line / 2}, px(13),
+            ink);
+  write(surface, card.x + padding, card.y + padding);
+  workspace.controls.add("status", card);
+  workspace.controls.add_text(OutlineRole::text,
+                              status.headline + ". " + status.sentence + " " + status.price);
+  column.skip(8);
+  std::string command;
+  for (const StatusButton& one : buttons) {
+    const Rect rect{card.x + padding + one.rect.x,
+                    card.bottom() - padding - buttons_height + one.rect.y, one.rect.w, one.rect.h};
+    if (button(workspace.controls, one.action->name, rect, one.look)) command = one.action->command;
+  }
+  return command;
+}
+
+std::string draw_suggestions(Workspace& workspace, const PanelText& text, Column& column,
+                             bool compact) {
+  std::string command;
+  for (std::size_t i = 0; i < workspace.scenario.playground->suggestions.size(); ++i) {
+    const std::string index = std::to_string(i);
+    const bool is_main = text.main && text.main->name == "suggestion." + index;
+    if (is_main && compact) continue;
+    const Rect row = column.take(control_row_height(workspace));
+    if (suggestion_button(workspace, workspace.controls, i, row, is_main))
+      command = is_main ? text.main->command : "suggestion:" + index;
+    column.skip(5);
+  }
+  return command;
+}
+
+// The controls already hold a remedy that consists of parameters.
+std::string draw_remedy_switch(Workspace& workspace, Column& column) {
+  const Remedy* remedy = remedy_of(workspace.scenario);
+  if (remedy == nullptr || remedy->changes.empty()) return {};
+  const Rect row = column.take(control_row_height(workspace));
+  const std::string label = capitalized(remedy_name(workspace));
+  if (!switch_control(workspace.controls, "set.remedy", row, remedy->is_applied, label)) return {};
+  return remedy->is_applied ? "remedy:off" : "remedy:on";
+}
+
+}  // namespace
+
+std::string draw_story_panel(Workspace& workspace, const Story& story, Column& column,
+                             bool compact) {
+  const Zoom zoom(compact ? 1 : 1.15f);
+  const PanelText text = panel_text(workspace, story);
+  std::string command;
+  const auto take = [&](std::string wanted) {
+    if (!wanted.empty()) command = std::move(wanted);
+  };
+  const auto draw_note_and_link = [&] {
+    draw_note(workspace, text.note, column, compact ? 0 : 3);
+    if (text.is_finished) take(draw_lesson_link(workspace, column));
+  };
+  draw_goals(workspace, story.goals, column, compact);
+  if (!compact) draw_note_and_link();
+  take(draw_status(workspace, text, column, compact));
+  if (compact) draw_note_and_link();
+  take(draw_suggestions(workspace, text, column, compact));
+  knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
+  take(draw_remedy_switch(workspace, column));
+  chaos_switch(workspace, column);
+  if (const std::string notice = story.notice(workspace); !notice.empty()) {
+    column.paragraph(Type::caption, palette().orange, notice);
+    workspace.controls.add_text(OutlineRole::text, notice);
+  }
+  carried_code_panel(workspace, column);
+  return command;
+}
+
+void write_next_move(JsonBuilder& out, const std::optional<StageAction>& move) {
+  const StageAction shown = move.value_or(StageAction{});
+  out.key("next_move").open('{').key("name").text(shown.name).key("label").text(shown.label);
+  out.key("command").text(shown.command).close('}');
+}
+
+void write_story(JsonBuilder& out, Workspace& workspace, const Story& story) {
+  const PanelText text = panel_text(workspace, story);
+  const StoryStatus& status = text.status;
+  out.key("playground").open('{').key("status").text(status.name);
+  out.key("tone").text(enumerator_name_of(status.tone));
+  out.key("is_finished").flag(text.is_finished);
+  write_next_move(out, text.main);
+  out.key("headline").text(status.headline).key("sentence").text(status.sentence);
+  out.key("price").text(status.price).key("note").text(text.note);
+  out.key("notice").text(story.notice(workspace));
+  out.key("can_replay").flag(story.replayable_harm(workspace) != nullptr);
+  const Outcomes* outcomes = story.comparison.outcomes(workspace);
+  out.key("trial").text(outcomes != nullptr ? enumerator_name_of(outcomes->trial.verdict) : "");
+  write_goals(out, workspace, story.goals);
+  out.close('}');
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,207 @@
+#include "ui/screens/playground/story_status.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "core/base/names.h"
+#include "core/run/generator_switch.h"
+#include "ui/panels/panels.h"
+#include "ui/panels/playground_picture.h"
+#include "ui/screens/playground/event_pair.h"
+#include "ui/text/strings.h"
+#include "ui/text/translation.h"
+
+namespace netsplit::ui {
+namespace {
+
+constexpr std::string_view disturbed_status = "disturbed";
+
+std::string price_text(const TrialCase& trial) {
+  if (trial.failed_requests > 0) {
+    return translated(plural(static_cast<std::uint64_t>(trial.failed_requests),
+                             "The cost: {} request did not succeed.",
+                             "The cost: {} requests did not succeed."));
+  }
+  const bool is_slower =
+      trial.latency_without_us > 0 && trial.latency_with_us > trial.latency_without_us / 10 * 11;
+  if (!is_slower) return {};
+  return t("The cost: a request takes {} instead of {}.",
+           {clock_text(trial.latency_with_us, 2), clock_text(trial.latency_without_us, 2)});
+}
+
+// The verdict gives way to later trouble, and to the status of a run that plays on.
+std::optional<StoryStatus> trial_status(const Scene& scene, const Story& story) {
+  constexpr Time verdict_shown_s = 6;
+  const Outcomes* outcomes = story.comparison.outcomes(scene);
+  if (outcomes == nullptr || outcomes->trial.verdict == TrialVerdict::pending) {
+    if (!scene.live.is_replaying) return std::nullopt;
+    return StoryStatus{disturbed_status, viz::Status::plain, std::string(t("Replaying")),
+                       t("Your faults strike again, this time with {}.", {remedy_name(scene)})};
+  }
+  const TrialCase& trial = outcomes->trial;
+  const Time second_us = playback_second_us(scene.scenario);
+  const Time shown_us = scene.timeline->cursor_us() - outcomes->revealed_us;
+  const std::optional<Incident>& cause = story.report().cause;
+  if (shown_us > verdict_shown_s * second_us ||
+      ((scene.is_playing() || shown_us > 0) && cause && cause->from_us > trial.to_us))
+    return std::nullopt;
+  if (trial.verdict == TrialVerdict::failed) {
+    return StoryStatus{enumerator_name_of(trial.harm.kind), viz::Status::bad,
+                       t("Not stopped by {}", {remedy_name(scene)}), translated(trial.sentence)};
+  }
+  if (story.report().latest(LiveStatus::violated) != nullptr) return std::nullopt;
+  if (trial.verdict == TrialVerdict::untested) {
+    return StoryStatus{disturbed_status, viz::Status::plain, std::string(t("Not tested")),
+                       translated(trial.sentence)};
+  }
+  return StoryStatus{enumerator_name_of(LiveStatus::prevented), viz::Status::good,
+                     t("Stopped by {}", {remedy_name(scene)}),
+                     trial.sentence.empty() ? std::string(t("The same faults did no harm."))
+                                            : translated(trial.sentence),
+                     price_text(trial)};
+}
+
+std::string standing_faults_text(const Session& session, const StandingFaults& faults) {
+  const auto names = [&](const std::vector<NodeId>& nodes) {
+    std::vector<Phrase> each;
+    each.reserve(nodes.size());
+    for (const NodeId node : nodes) each.emplace_back(session.node_name(node));
+    return joined(each, ", ");
+  };
+  std::vector<Phrase> parts;
+  if (!faults.down.empty()) parts.push_back(phrase("Down: {}.", {names(faults.down)}));
+  if (!faults.paused.empty()) parts.push_back(phrase("Paused: {}.", {names(faults.paused)}));
+  if (!faults.wrong_clocks.empty())
+    parts.push_back(phrase("Wrong clock: {}.", {names(faults.wrong_clocks)}));
+  if (faults.cut_links > 0)
+    parts.push_back(plural(faults.cut_links, "{} link is cut.", "{} links are cut."));
+  return translated(joined(parts, " "));
+}
+
+// When a fault last began or ended up to the cursor. Empty if there was none.
+std::optional<Time> last_disturbance_us(const Scene& scene) {
+  const std::vector<AppliedInput>& inputs = scene.timeline->journal().inputs();
+  const auto last = std::find_if(inputs.rbegin(), inputs.rend(), [&](const AppliedInput& applied) {
+    return applied.step <= scene.timeline->cursor_step() && !is_switch(applied.input) &&
+           applied.input.action != Action::request;
+  });
+  return last == inputs.rend() ? std::nullopt : std::optional(last->input.at_us);
+}
+
+// A system counts as working only on evidence: no fault stands, every request that a fault may have
+// disturbed has ended, and a later request has succeeded. Returns nothing if all that is true.
+std::optional<StoryStatus> unproven_status(const Scene& scene, const StandingFaults& faults) {
+  constexpr Time settling_s = 4;
+  constexpr Time searched_s = 60;
+  const std::optional<Time> disturbed_us = last_disturbance_us(scene);
+  if (!disturbed_us && !faults.any()) return std::nullopt;
+  const Time now_us = scene.timeline->cursor_us();
+  const Time second_us = playback_second_us(scene.scenario);
+  const std::vector<OperationRecord> recent =
+      scene.session().history_since(now_us - searched_s * second_us);
+  bool is_served = false;
+  bool is_waiting = false;
+  for (const OperationRecord& operation : recent) {
+    const bool is_later = operation.invoked_us > disturbed_us.value_or(0);
+    is_served = is_served || (is_later && operation.outcome == Outcome::ok);
+    is_waiting = is_waiting || (!is_later && operation.outcome == Outcome::pending);
+  }
+  if (faults.any()) {
+    return StoryStatus{disturbed_status, viz::Status::plain,
+                       std::string(is_served && !is_waiting ? t("Still serving requests")
+                                                            : t("A fault is in effect")),
+                       standing_faults_text(scene.session(), faults)};
+  }
+  const bool has_settled = now_us - *disturbed_us >= settling_s * second_us;
+  if (has_settled && !is_waiting && (is_served || recent.empty())) return std::nullopt;
+  return StoryStatus{
+      disturbed_status,
+      viz::Status::plain,
+      std::string(t("Settling")),
+      std::string(recent.empty() ? "" : t("The next requests will show whether the system works.")),
+      {},
+      true};
+}
+
+// Green needs more than the absence of trouble. The run must have had no violation, the picture
+// must have no warning, and the remedy must be on. One quiet run says little about a user's code.
+StoryStatus calm_status(const Scene& scene, const Story& story) {
+  const LiveReport& report = story.report();
+  StoryStatus status{
+      enumerator_name_of(report.status), viz::Status::plain, std::string(t("Working")), {}};
+  if (const Incident* violation = report.latest(LiveStatus::violated)) {
+    status.headline =
+        t("No violation for {}", {clock_text(scene.timeline->cursor_us() - violation->to_us, 0)});
+    status.sentence =
+        t("The violation at {} remains part of this run.", {clock_text(violation->from_us, 1)});
+    return status;
+  }
+  if (story.has_survived_by_luck(scene)) {
+    status.headline = t("Survived these faults");
+    status.sentence = t("That does not make these settings safe.");
+    return status;
+  }
+  const viz::DataView* view = pictured_view(scene);
+  const bool has_warning = view != nullptr && view->note_status >= viz::Status::warning;
+  if (!has_warning && unused_remedy(scene) == nullptr && code_of(scene) == nullptr)
+    status.tone = viz::Status::good;
+  if (report.cause) {
+    const std::string name = scene.session().node_name(report.cause->node);
+    status.headline = t("Recovered");
+    status.sentence = report.cause->kind == LiveStatus::blocked
+                          ? t("{} is no longer blocked.", {name})
+                          : t("The requests of {} succeed again.", {name});
+  } else if (has_warning) {
+    status.sentence = view->note;
+  } else if (const Goal* goal = story.guide.goal(); goal != nullptr && goal->pair) {
+    status.sentence = translated(scene.scenario, goal->hint);
+  } else if (scene.places.form != Form::narrow) {
+    status.sentence = t("Click a node, a link or a message to inject a fault.");
+  }
+  return status;
+}
+
+StoryStatus troubled_status(const Scene& scene, const LiveReport& report) {
+  const Incident& cause = *report.cause;
+  StoryStatus status{
+      enumerator_name_of(report.status), viz::Status::warning, {}, translated(cause.sentence)};
+  if (report.status == LiveStatus::violated) {
+    status.tone = viz::Status::bad;
+    const auto is_earlier = [&](const Incident& one) {
+      return one.kind == cause.kind &&
+             one.from_us < cause.from_us - playback_second_us(scene.scenario);
+    };
+    status.headline = std::any_of(report.incidents.begin(), report.incidents.end(), is_earlier)
+                          ? t("Violated again")
+                          : t("Violated");
+  } else if (report.status == LiveStatus::blocked) {
+    status.headline = t("Blocked");
+  } else if (report.is_total_outage) {
+    status.headline = t("Unavailable");
+  } else {
+    status.headline = t("Unavailable for {}", {scene.session().node_name(cause.node)});
+  }
+  return status;
+}
+
+}  // namespace
+
+std::string remedy_name(const Scene& scene) {
+  return std::string(translated(scene.scenario, scene.scenario.playground->remedy->name));
+}
+
+StoryStatus story_status(const Scene& scene, const Story& story) {
+  if (std::optional<StoryStatus> status = trial_status(scene, story)) return *status;
+  const LiveReport& report = story.report();
+  const bool is_troubled = report.cause && report.status != LiveStatus::recovered;
+  std::optional<StoryStatus> status =
+      is_troubled ? troubled_status(scene, report) : unproven_status(scene, report.faults);
+  if (!status) status = calm_status(scene, story);
+  if (std::optional<PairVerdict> pair = judge_selected_pair(scene))
+    return {status->name, viz::Status::plain, std::move(pair->headline), std::move(pair->sentence)};
+  return *status;
+}
+
+}  // namespace netsplit::ui

@@ -1,0 +1,26 @@
+// A playground's status in words. It describes the run at the cursor, and nothing else.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "ui/screens/playground/story.h"
+
+namespace netsplit::ui {
+
+struct StoryStatus {
+  // A name of LiveStatus, or "disturbed" while it is unknown whether the system can serve requests.
+  std::string_view name;
+  viz::Status tone = viz::Status::plain;
+  std::string headline;
+  std::string sentence;
+  std::string price = {};    // of a remedy that has held; empty if it had none
+  bool is_settling = false;  // no fault stands, but no later request has succeeded yet
+};
+
+// Requires: the open scenario is a playground, and the story has followed it.
+StoryStatus story_status(const Scene& scene, const Story& story);
+// The name of the remedy, to complete "Replay with". Requires: the playground has a remedy.
+std::string remedy_name(const Scene& scene);
+
+}  // namespace netsplit::ui
