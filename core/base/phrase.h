@@ -35,8 +35,7 @@ class Phrase {
   Phrase(std::string_view text) : Phrase(std::string(text)) {}
   Phrase(const char* text) : Phrase(std::string(text)) {}
   template <std::integral Number>
-    requires(sizeof(Number) > 1)
-  Phrase(Number number) : Phrase(std::to_string(number)) {}
+  requires(sizeof(Number) > 1) Phrase(Number number) : Phrase(std::to_string(number)) {}
   Phrase(Kind kind, std::string text, std::vector<Phrase> arguments);
 
   Phrase(const Phrase& other);

@@ -8,8 +8,8 @@
 namespace netsplit {
 
 struct CourseStep {
-  std::string_view scenario;  // its id
-  std::string_view learned;   // what one knows afterwards, in one sentence
+  std::string_view scenario;   // its id
+  std::string_view learned;    // what one knows afterwards, in one sentence
   std::string_view challenge;  // the id of the challenge that the lesson leads to
 };
 

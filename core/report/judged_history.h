@@ -37,7 +37,7 @@ struct JudgedHistory {
   std::string model;
   std::size_t operations = 0;
   check::Ruling ruling{};
-  Phrase untested;  // why the history shows nothing; the ruling is then unknown
+  Phrase untested;               // why the history shows nothing; the ruling is then unknown
   std::vector<Phrase> warnings;  // what a reader must know to rely on the verdict
   bool damaged = false;  // the ruling is unknown only because of a flaw that a warning names
   // Things that the test broke meanwhile.

@@ -1,6 +1,5 @@
 #include "core/report/timed_check_report.h"
 
-
 #include "core/base/names.h"
 
 namespace netsplit {

@@ -56,7 +56,7 @@ struct ProtocolInfo {
   std::optional<ObjectKind> history;  // the object that clients share, when they do
   bool tells_effects = false;         // of operations, whether and when they truly happened
   std::vector<MeterInfo> meters;
-  std::string scenario;  // of a script: what it brings with it, as JSON
+  std::string scenario;                // of a script: what it brings with it, as JSON
   const DesignInfo* design = nullptr;  // null for a compiled protocol
 
   std::vector<std::string> role_names() const;

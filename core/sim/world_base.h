@@ -412,7 +412,7 @@ class WorldBase {
   bool manual_ = false;
   bool fifo_disturbed_ = false;  // an input with `in_order` has struck a message on a FIFO link
   std::vector<MessageId> unordered_;  // the messages there that an input without it has struck
-  Handled last_handled_;  // not part of the state
+  Handled last_handled_;              // not part of the state
 };
 
 }  // namespace netsplit

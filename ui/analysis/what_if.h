@@ -26,8 +26,8 @@ class WhatIf {
   };
   struct Finding {
     std::size_t change;
-    Time at_us = 0;   // when it was decided
-    Phrase why;       // the witness of a violation
+    Time at_us = 0;  // when it was decided
+    Phrase why;      // the witness of a violation
   };
 
   // Asks of a property of a run. The first thing tried is the run as it is, to its end: what is

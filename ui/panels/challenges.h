@@ -15,7 +15,7 @@ struct ChallengeMakerState {
   std::string goal;
   std::string property;  // empty: the one that the run violates
   ChallengeKind kind{};
-  std::string note;      // what the last button did
+  std::string note;  // what the last button did
 };
 void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& column);
 

@@ -16,7 +16,7 @@ namespace netsplit::check {
 using ValueCode = std::int64_t;
 
 struct TransactionPart {
-  bool writes = false;  // appends, or sets the register
+  bool writes = false;   // appends, or sets the register
   bool is_list = false;  // a read that returned a list
   std::int32_t key = 0;
   ValueCode value = nothing;  // written, or a register's when it was read

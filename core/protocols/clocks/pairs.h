@@ -196,13 +196,12 @@ Verdict causes_first(const View<P>& view, Wrong wrong, Text text) {
                         [&](const Stamp* link) { return wrong(*link, stamp); });
   };
   if (all_links_fit(view, follows)) return holds();
-  return with_newest(view, holds(),
-                     [&](const Stamped& a, const Stamped& b) -> std::optional<Verdict> {
-                       if (!a.cause || !wrong(*a.stamp, *b.stamp)) return std::nullopt;
-                       return violated(phrase(
-                           "{} happens before {}, but their {}.",
-                           {event_of(view, a), event_of(view, b), text(*a.stamp, *b.stamp)}));
-                     });
+  return with_newest(
+      view, holds(), [&](const Stamped& a, const Stamped& b) -> std::optional<Verdict> {
+        if (!a.cause || !wrong(*a.stamp, *b.stamp)) return std::nullopt;
+        return violated(phrase("{} happens before {}, but their {}.",
+                               {event_of(view, a), event_of(view, b), text(*a.stamp, *b.stamp)}));
+      });
 }
 
 }  // namespace netsplit::clocks

@@ -41,15 +41,14 @@ Verdict hybrid_order(const View<P>& view) {
 
 template <class P>
 Verdict lamport_converse_fails(const View<P>& view) {
-  return with_newest(view, not_seen(),
-                     [&](const Stamped& a, const Stamped& b) -> std::optional<Verdict> {
-                       if (a.cause || a.stamp->lamport >= b.stamp->lamport) return std::nullopt;
-                       return seen(
-                           phrase("{} and {} are concurrent, although their Lamport timestamps {} "
-                                  "and {} suggest an order.",
-                                  {event_of(view, a), event_of(view, b), a.stamp->lamport,
-                                   b.stamp->lamport}));
-                     });
+  return with_newest(
+      view, not_seen(), [&](const Stamped& a, const Stamped& b) -> std::optional<Verdict> {
+        if (a.cause || a.stamp->lamport >= b.stamp->lamport) return std::nullopt;
+        return seen(
+            phrase("{} and {} are concurrent, although their Lamport timestamps {} "
+                   "and {} suggest an order.",
+                   {event_of(view, a), event_of(view, b), a.stamp->lamport, b.stamp->lamport}));
+      });
 }
 
 // Whether the vector counts the event itself and what its links have counted, and nothing else.
@@ -67,22 +66,21 @@ inline bool counts_its_past(NodeId node, std::int64_t number, const Stamp& stamp
 template <class P>
 Verdict vector_exact(const View<P>& view) {
   if (all_links_fit(view, counts_its_past)) return holds();
-  return with_newest(view, holds(),
-                     [&](const Stamped& a, const Stamped& b) -> std::optional<Verdict> {
-                       if (at_most(a.stamp->vector, b.stamp->vector) == a.cause &&
-                           !at_most(b.stamp->vector, a.stamp->vector)) {
-                         return std::nullopt;
-                       }
-                       return violated(
-                           a.cause ? phrase("{} happens before {}, but their vector timestamps are "
-                                            "{} and {}.",
-                                            {event_of(view, a), event_of(view, b),
-                                             text_of(a.stamp->vector), text_of(b.stamp->vector)})
-                                   : phrase("{} and {} are concurrent, but their vector timestamps "
-                                            "{} and {} are ordered.",
-                                            {event_of(view, a), event_of(view, b),
-                                             text_of(a.stamp->vector), text_of(b.stamp->vector)}));
-                     });
+  return with_newest(
+      view, holds(), [&](const Stamped& a, const Stamped& b) -> std::optional<Verdict> {
+        if (at_most(a.stamp->vector, b.stamp->vector) == a.cause &&
+            !at_most(b.stamp->vector, a.stamp->vector)) {
+          return std::nullopt;
+        }
+        return violated(a.cause ? phrase("{} happens before {}, but their vector timestamps are "
+                                         "{} and {}.",
+                                         {event_of(view, a), event_of(view, b),
+                                          text_of(a.stamp->vector), text_of(b.stamp->vector)})
+                                : phrase("{} and {} are concurrent, but their vector timestamps "
+                                         "{} and {} are ordered.",
+                                         {event_of(view, a), event_of(view, b),
+                                          text_of(a.stamp->vector), text_of(b.stamp->vector)}));
+      });
 }
 
 template <class P>

@@ -30,9 +30,9 @@ struct Trigger {
 // What the nemesis may do in one run.
 struct Arena {
   const Setup* scenario = nullptr;
-  const check::FaultPlan* plan = nullptr;         // every fault ends by plan->storm_us
-  const check::FaultRules* model = nullptr;       // null if all faults are allowed
-  Time latency_us = 0;                            // the typical latency of the slowest link
+  const check::FaultPlan* plan = nullptr;    // every fault ends by plan->storm_us
+  const check::FaultRules* model = nullptr;  // null if all faults are allowed
+  Time latency_us = 0;                       // the typical latency of the slowest link
 };
 
 class Nemesis {
@@ -90,7 +90,7 @@ class Nemesis {
   std::int32_t depositions_left_ = 0;     // take a node out soon after it changes its mode
   std::int32_t faults_left_ = 0;
   std::int64_t outages_max_ = 0;
-  bool replaces_outages_ = false;  // at outages_max_, a new outage ends the oldest one
+  bool replaces_outages_ = false;   // at outages_max_, a new outage ends the oldest one
   check::InternTable<Rule> rules_;  // by trigger class
 };
 

@@ -30,7 +30,7 @@ struct FaultPlan {
   std::int32_t node_count = 0;
   Time first_onset_us = 0;  // a random fault begins at this time or later,
   Time onsets_end_us = 0;   // and before this time
-  Time storm_us = 0;  // faults begin before this; what still lasts then is healed
+  Time storm_us = 0;        // faults begin before this; what still lasts then is healed
   // So long the run goes on after the storm and whatever it has delayed; it ends early when nothing
   // is left.
   Time calm_us = 0;

@@ -28,8 +28,8 @@ using MakeSession = std::function<Result<std::unique_ptr<Session>>(const Setup&)
 struct SweptProperty {
   std::string_view name;
   PropertyKind kind{};
-  bool judged = true;     // a seed fails when one of these is violated
-  std::size_t place = 0;  // among all of the protocol's
+  bool judged = true;        // a seed fails when one of these is violated
+  std::size_t place = 0;     // among all of the protocol's
   bool needs_model = false;  // it is judged only in seeds inside the fault model
 };
 

@@ -23,9 +23,9 @@ enum class FileKind : std::uint8_t { scenario, link, trace, script, sweep, histo
 FileKind kind_of_file(std::string_view text);
 
 struct OpenHistory {
-  HistoryRequest request;   // with the file's text
-  JobHandle job;            // while it judges
-  JobHandle asking;         // while it finds out about one operation
+  HistoryRequest request;  // with the file's text
+  JobHandle job;           // while it judges
+  JobHandle asking;        // while it finds out about one operation
   std::optional<HistoryView> view;
   Phrase error;
 

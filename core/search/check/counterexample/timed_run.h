@@ -21,7 +21,7 @@ struct ConcreteStep {
   TimedState after;
   Time at_us = 0;
   Time target_due_us = never_us;  // if a schedule entry acts on a message in flight: its arrival
-  std::vector<Time> extra_latency_us;  // for each of step.sends: beyond the link's minimum
+  std::vector<Time> extra_latency_us;    // for each of step.sends: beyond the link's minimum
   std::vector<TimerDeadline> deadlines;  // for each of step.timers
 };
 

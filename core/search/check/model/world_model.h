@@ -119,7 +119,7 @@ class WorldModel {
     bool reads_clock = false;
     std::uint64_t footprint = 0;
     std::vector<HistoryEffect> history;
-    std::uint64_t history_key = 0;  // of these effects
+    std::uint64_t history_key = 0;          // of these effects
     std::vector<std::uint64_t> timers_set;  // see Outcomes
     std::uint64_t choice = 0;               // the event's key, if the event has several outcomes
   };
@@ -195,7 +195,7 @@ class WorldModel {
     std::uint64_t uneven = 0;
     // Likewise: it looks at messages in flight. The others are not shown any.
     std::uint64_t asked_for_messages = 0;
-    std::string asymmetry;  // a sentence: which handler treats nodes differently; empty: none
+    std::string asymmetry;    // a sentence: which handler treats nodes differently; empty: none
     HandlerCoverage handled;  // since the last take_coverage()
     std::vector<std::uint64_t> scratch;
     std::unique_ptr<Judge> judge;
