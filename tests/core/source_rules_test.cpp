@@ -273,6 +273,20 @@ TEST_CASE("sources: of the window only the desktop's own files use threads") {
       });
 }
 
+// A recorded screen, such as a saved picture, lacks every shape that bypasses Surface.
+TEST_CASE("sources: only Surface and the preview of a picture draw on an ImDrawList") {
+  const std::regex drawing(
+      "(->|\\.)(Add(Line|Rect|Quad|Triangle|Circle|Ngon|Ellipse|Text|Bezier|Poly|Con|Image)|Path|"
+      "Prim)\\w*\\(");
+  const std::set<std::string> open = {"ui/toolkit/surface.cpp", "ui/toolkit/picture_preview.cpp"};
+  for (const Source& source : sources()) {
+    if (!source.path.starts_with("ui/")) continue;
+    const bool draws = std::ranges::any_of(
+        source.code, [&](const std::string& line) { return std::regex_search(line, drawing); });
+    CHECK_MESSAGE(draws == open.contains(source.path), source.path);
+  }
+}
+
 TEST_CASE("sources: in the window, only the frame budget and the desktop host read a clock") {
   const std::regex clock_use(
       "#include <(chrono|ctime|time\\.h)>|\\b(chrono|real_time|clock_gettime|gettimeofday|"

@@ -86,13 +86,13 @@ bool unfolding(Workspace& workspace, Column& column, CheckerTask& task, std::siz
 
 // An arrow from the last step of a lasso back to the start of its loop.
 void loop_arrow(float x, float top, float bottom) {
-  ImDrawList* list = ImGui::GetWindowDrawList();
+  const Surface surface = ImGui::GetWindowDrawList();
   const ImU32 ink = palette().orange;
   const std::array<ImVec2, 4> path{
       {{x + px(7), bottom}, {x + px(1), bottom}, {x + px(1), top}, {x + px(20), top}}};
-  list->AddPolyline(path.data(), path.size(), ink, 0, px(1.5f));
-  list->AddTriangleFilled({x + px(20), top - px(4)}, {x + px(27), top}, {x + px(20), top + px(4)},
-                          ink);
+  surface.path(path, ink, px(1.5f));
+  draw::triangle(surface, {x + px(20), top - px(4)}, {x + px(27), top}, {x + px(20), top + px(4)},
+                 ink);
 }
 
 // Returns true if the check was started, which discards the result.

@@ -75,7 +75,7 @@ void tabs(Workspace& workspace, Column& column) {
       workspace.checker.shown = kind;
     if (on) draw::fill(list, {r.x + px(10), r.bottom() - px(3), r.w - px(20), px(2)}, p.sky, px(1));
     if (workspace.checker.task(kind).job.is_running())
-      list->AddCircleFilled({r.right() - px(9), r.y + px(9)}, px(3), p.sky);
+      Surface(list).disc({r.right() - px(9), r.y + px(9)}, px(3), p.sky);
   }
   column.skip(10);
 }

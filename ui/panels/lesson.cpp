@@ -106,16 +106,16 @@ void task_card(Workspace& workspace, Column& column, const LessonStep& step) {
   column.skip(8);
 }
 
-void number_of_step(ImDrawList* list, ImVec2 c, std::size_t index, bool now, bool done) {
+void number_of_step(Surface surface, ImVec2 c, std::size_t index, bool now, bool done) {
   const Palette& p = palette();
   if (done) {
-    list->AddCircleFilled(c, px(10), p.green);
-    draw_icon(list, Icon::check, c, px(12), theme() == Theme::dark ? p.on_fill : p.panel);
+    surface.disc(c, px(10), p.green);
+    draw_icon(surface, Icon::check, c, px(12), theme() == Theme::dark ? p.on_fill : p.panel);
     return;
   }
-  list->AddCircleFilled(c, px(10), now ? p.fill : p.raised);
-  if (!now) list->AddCircle(c, px(10), p.line, 0, px(1));
-  draw::text_in(list, {c.x - px(10), c.y - px(10), px(20), px(20)}, Type::caption_strong,
+  surface.disc(c, px(10), now ? p.fill : p.raised);
+  if (!now) surface.ring(c, px(10), p.line, px(1));
+  draw::text_in(surface, {c.x - px(10), c.y - px(10), px(20), px(20)}, Type::caption_strong,
                 now ? p.on_fill : p.muted, std::to_string(index + 1), draw::Align::center);
 }
 

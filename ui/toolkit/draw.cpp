@@ -183,6 +183,17 @@ void line(Surface surface, ImVec2 a, ImVec2 b, ImU32 color, float width) {
   surface.line(a, b, color, width);
 }
 
+void curve(Surface surface, const std::array<ImVec2, 4>& controls, ImU32 color, float width) {
+  const auto& [a, b, c, d] = controls;
+  std::array<ImVec2, 17> points;
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    const float t = static_cast<float>(i) / (points.size() - 1);
+    const ImVec2 middle = lerp(b, c, t);
+    points[i] = lerp(lerp(lerp(a, b, t), middle, t), lerp(middle, lerp(c, d, t), t), t);
+  }
+  surface.path(points, color, width);
+}
+
 void dashed(Surface surface, ImVec2 a, ImVec2 b, ImU32 color, float width, float on, float off) {
   dashed(surface, Path::open, std::array{a, b}, color, width, on, off);
 }

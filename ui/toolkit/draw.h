@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <numbers>
 #include <span>
 #include <string_view>
@@ -73,6 +74,8 @@ void fill(Surface surface, const Rect& rect, ImU32 color, float radius = 0);
 void frame(Surface surface, const Rect& rect, ImU32 color, float radius = 0, float width = 1);
 void card(Surface surface, const Rect& rect, ImU32 border, ImU32 color, float radius);
 void line(Surface surface, ImVec2 a, ImVec2 b, ImU32 color, float width);
+// A cubic Bézier curve with these control points.
+void curve(Surface surface, const std::array<ImVec2, 4>& controls, ImU32 color, float width);
 void dashed(Surface surface, ImVec2 a, ImVec2 b, ImU32 color, float width, float on, float off);
 enum class Path : std::uint8_t { open, closed };
 // The dashes continue across corners.

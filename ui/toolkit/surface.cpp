@@ -150,6 +150,11 @@ void Surface::polygon(std::span<const ImVec2> points, ImU32 color) const {
   picture_->path(css(points), filled(color), true);
 }
 
+void Surface::concave_polygon(std::span<const ImVec2> points, ImU32 color) const {
+  if (screen_ == nullptr) return polygon(points, color);
+  screen_->AddConcavePolyFilled(points.data(), size_of(points), ink(color));
+}
+
 void Surface::disc(ImVec2 center, float radius, ImU32 color) const {
   color = ink(color);
   if (screen_ != nullptr && is_clipped_away(*screen_, center, center, radius)) return;

@@ -51,6 +51,7 @@ class Surface {
   void tail(ImVec2 a, ImVec2 b, ImU32 color, float width) const;
 
   void polygon(std::span<const ImVec2> points, ImU32 color) const;  // filled; convex
+  void concave_polygon(std::span<const ImVec2> points, ImU32 color) const;
   void disc(ImVec2 center, float radius, ImU32 color) const;
   void fill(const Rect& rect, ImU32 color, float radius) const;
 

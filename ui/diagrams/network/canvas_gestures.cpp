@@ -363,10 +363,7 @@ void Canvas::draw_lasso(const Scene& scene) const {
   if (dragging_ != Drag::lasso || lasso_.size() < 3) return;
   const Palette& p = palette();
   const bool is_loop = !is_dividing_line(lasso_);
-  if (is_loop) {
-    ImGui::GetWindowDrawList()->AddConcavePolyFilled(lasso_.data(), static_cast<int>(lasso_.size()),
-                                                     with_alpha(p.vermilion, 0.09f));
-  }
+  if (is_loop) surface_.concave_polygon(lasso_, with_alpha(p.vermilion, 0.09f));
   draw::dashed(surface_, is_loop ? draw::Path::closed : draw::Path::open, lasso_, p.vermilion,
                px(1.8f), px(6), px(4));
   const std::vector<NodeId> caught = nodes_in_lasso(scene);

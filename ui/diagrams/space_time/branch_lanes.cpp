@@ -137,9 +137,9 @@ void SpaceTime::draw_branches(RunDocument& document) {
     if (area.x < last_right) continue;  // no room for its name: the list has it
     const Touch touch = touch_area(document.controls, "branch." + std::to_string(id), area);
     const ImU32 color = touch.hovered ? p.text : p.pink;
-    ImGui::GetWindowDrawList()->AddBezierCubic({x, track_.y + px(3)},
-                                               {x + px(14), track_.y + px(3)}, {x + px(8), y},
-                                               {x + px(28), y}, color, px(1.8f), 16);
+    const float top = track_.y + px(3);
+    draw::curve(surface_, {{{x, top}, {x + px(14), top}, {x + px(8), y}, {x + px(28), y}}}, color,
+                px(1.8f));
     draw::line(surface_, {x + px(28), y}, {area.x, y}, color, px(1.8f));
     if (end > area.right())
       draw::line(surface_, {area.right(), y}, {end, y}, with_alpha(color, 0.7f), px(1.8f));

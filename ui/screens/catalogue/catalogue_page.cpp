@@ -33,7 +33,7 @@ float tile_height(const CatalogueTile& tile, float width) {
                   tile_text(nullptr, tile, {0, 0, width, 0}) + px(20));
 }
 
-void tile_badge(ImDrawList* list, const CatalogueTile& tile, const Rect& rect) {
+void tile_badge(Surface surface, const CatalogueTile& tile, const Rect& rect) {
   if (tile.playground != nullptr) {
     draw_playground_thumbnail(*tile.playground,
                               {rect.x + px(3), rect.center().y - px(34), px(104), px(68)});
@@ -42,14 +42,14 @@ void tile_badge(ImDrawList* list, const CatalogueTile& tile, const Rect& rect) {
   const Palette& p = palette();
   const ImVec2 at{rect.x + px(23), rect.center().y};
   const ImU32 ink = tile.is_suggested ? p.on_fill : catalogue_soft_ink();
-  list->AddCircleFilled(at, px(12), tile.is_done ? p.green : tile.is_suggested ? p.fill : p.raised);
+  surface.disc(at, px(12), tile.is_done ? p.green : tile.is_suggested ? p.fill : p.raised);
   if (tile.is_done) {
-    draw_icon(list, Icon::check, at, px(12), theme() == Theme::dark ? p.on_fill : p.panel);
+    draw_icon(surface, Icon::check, at, px(12), theme() == Theme::dark ? p.on_fill : p.panel);
   } else if (tile.number > 0) {
-    draw::text_in(list, {at.x - px(12), at.y - px(12), px(24), px(24)}, Type::caption_strong, ink,
-                  std::to_string(tile.number), draw::Align::center);
+    draw::text_in(surface, {at.x - px(12), at.y - px(12), px(24), px(24)}, Type::caption_strong,
+                  ink, std::to_string(tile.number), draw::Align::center);
   } else {
-    draw_icon(list, tile.icon, at, px(13), tile.icon_color != 0 ? tile.icon_color : ink);
+    draw_icon(surface, tile.icon, at, px(13), tile.icon_color != 0 ? tile.icon_color : ink);
   }
 }
 

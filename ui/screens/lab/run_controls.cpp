@@ -41,8 +41,7 @@ void speed_slider(Workspace& workspace, const Rect& r) {
     const auto part = static_cast<float>((std::log(workspace.speed) - low) / (high - low));
     draw::fill(list, rail, p.line, px(2));
     draw::fill(list, {rail.x, rail.y, rail.w * part, rail.h}, p.sky, px(2));
-    list->AddCircleFilled({rail.x + rail.w * part, r.y + r.h / 2}, px(5),
-                          touch.held ? p.text : p.sky);
+    Surface(list).disc({rail.x + rail.w * part, r.y + r.h / 2}, px(5), touch.held ? p.text : p.sky);
   }
   draw::text_in(list, {r.right() - text_room - px(4), r.y, text_room, r.h}, Type::mono, p.text,
                 text, draw::Align::center);
@@ -186,9 +185,7 @@ float run_controls(Workspace& workspace, LabState& lab, Inputs& fields, const Re
         form == Form::medium ? px(38) : std::max(button_width(look), button_width(other));
     right -= px(8) + w;
     if (button(workspace.controls, "check", {right, y, w, h}, look)) toggle_verify(workspace);
-    if (running) {
-      list->AddCircleFilled({right + w - px(7), y + px(7)}, px(3), p.sky);
-    }
+    if (running) Surface(list).disc({right + w - px(7), y + px(7)}, px(3), p.sky);
   }
   const bool has_drawer = form == Form::medium && has_left_column(workspace, lab);
   if (has_drawer && !lab.drawer_open)
