@@ -31,7 +31,14 @@ enum class FaultKind : std::uint8_t {
 inline constexpr std::uint32_t default_fault_kinds = 11;
 inline constexpr std::uint32_t fault_kinds = 13;
 
-constexpr bool is_disk_fault(FaultKind kind) { return kind >= FaultKind::lost_disk; }
+constexpr bool is_disk_fault(FaultKind kind) {
+  return kind == FaultKind::lost_disk || kind == FaultKind::unsynced_writes;
+}
+
+constexpr bool cuts_links(FaultKind kind) {
+  return kind == FaultKind::partition || kind == FaultKind::one_way || kind == FaultKind::isolate ||
+         kind == FaultKind::cut;
+}
 
 // What a model says about one kind of fault. An absent bound is no limit.
 struct FaultBounds {

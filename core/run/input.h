@@ -47,6 +47,57 @@ enum class Action : std::uint8_t {
   chaos,          // sets the rate of generated faults
 };
 
+enum class ActionSubject : std::uint8_t { links, nodes, clocks, message, disks, generators };
+
+constexpr ActionSubject subject_of(Action action) {
+  switch (action) {
+    case Action::cut:
+    case Action::heal:
+    case Action::partition:
+    case Action::isolate:
+    case Action::cut_random:
+    case Action::link:
+      return ActionSubject::links;
+    case Action::clock_step:
+    case Action::clock_drift:
+    case Action::clock_ntp:
+      return ActionSubject::clocks;
+    case Action::drop:
+    case Action::duplicate:
+    case Action::deliver:
+    case Action::delay:
+    case Action::alter:
+      return ActionSubject::message;
+    case Action::wipe:
+    case Action::buffer_writes:
+    case Action::flush_writes:
+      return ActionSubject::disks;
+    case Action::traffic:
+    case Action::chaos:
+      return ActionSubject::generators;
+    case Action::pause:
+    case Action::resume:
+    case Action::crash:
+    case Action::restart:
+    case Action::join:
+    case Action::leave:
+    case Action::fire:
+    case Action::request:
+      break;
+  }
+  return ActionSubject::nodes;
+}
+
+constexpr bool is_message_move(Action action) {
+  return subject_of(action) == ActionSubject::message;
+}
+
+// Whether the action cuts or heals the links that it names, and no random ones.
+constexpr bool cuts_or_heals(Action action) {
+  return action == Action::cut || action == Action::heal || action == Action::partition ||
+         action == Action::isolate;
+}
+
 inline bool takes_node_down(Action action) {
   return action == Action::crash || action == Action::wipe;
 }

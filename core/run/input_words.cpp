@@ -78,7 +78,7 @@ bool is_reconnection(const Input& input) {
 
 Phrase describe_input(const Input& input, const Session& session,
                       const MessageNamer& name_message) {
-  if (input.action >= Action::drop && input.action <= Action::alter)
+  if (is_message_move(input.action))
     return describe_message_input(input, struck_message(input, session, name_message));
   const Phrase nodes = names_in_group(input, 0, session);
   const std::string amount = format_duration(std::abs(input.duration_us));

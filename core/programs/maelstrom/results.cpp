@@ -40,7 +40,9 @@ void warn_of_weak_options(Results& results, const TestOptions& options) {
                  "; raise --concurrency to test every node.");
   }
   for (const FaultKind kind : options.nemesis) {
-    if (options.nodes.size() > 1 || kind > FaultKind::duplicate) continue;
+    const bool affects_links = kind == FaultKind::partition || kind == FaultKind::one_way ||
+                               kind == FaultKind::loss || kind == FaultKind::duplicate;
+    if (options.nodes.size() > 1 || !affects_links) continue;
     results.warn("--nemesis " + fault_names()[static_cast<std::size_t>(kind)] +
                  " affects only the links between nodes, and the test has one node.");
   }

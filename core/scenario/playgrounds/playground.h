@@ -55,10 +55,6 @@ struct Exercise {
 
 enum class ToolTarget : std::uint8_t { node, link, message };
 
-constexpr bool is_message_move(Action action) {
-  return action >= Action::drop && action <= Action::alter;
-}
-
 constexpr ToolTarget target_of_tool(Action tool) {
   if (tool == Action::cut) return ToolTarget::link;
   return is_message_move(tool) ? ToolTarget::message : ToolTarget::node;

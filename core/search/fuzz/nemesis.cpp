@@ -204,7 +204,7 @@ std::vector<Input> Nemesis::node_fault(const Session& session, const Rule& rule,
   if (from_us >= plan.storm_us - 1 || session.node_condition(node) != Condition::up) return {};
   const Time to_us = std::min(from_us + draw_duration(rule), plan.storm_us - 1);
   const std::int64_t sign = rng_.below(2) == 0 ? 1 : -1;
-  if (rule.kind <= FaultKind::cut) {
+  if (cuts_links(rule.kind)) {
     if (session.node_count() < 2) return {};
     Input cut = network_fault(rule.kind, session, node);
     cut.at_us = from_us;

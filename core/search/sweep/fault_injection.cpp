@@ -113,7 +113,7 @@ class Storm {
   }
 
   void add(FaultKind kind, Time from_us, Time to_us) {
-    if (kind <= FaultKind::cut) {
+    if (cuts_links(kind)) {
       if (plan_.node_count >= 2) add_cut(kind, from_us, to_us);
       return;
     }

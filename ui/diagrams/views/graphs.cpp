@@ -117,7 +117,7 @@ void draw_ring(const Subject& subject, Surface surface, const Rect& rect) {
 
 }  // namespace
 
-const Painter tree_painter{measure_trees, draw_trees};
+const Painter tree_painter{.measure = measure_trees, .draw = draw_trees, .limits_rows = true};
 const Painter ring_painter{measure_ring, draw_ring};
 
 }  // namespace netsplit::ui::views

@@ -206,7 +206,8 @@ void draw_queue(const Subject& subject, Surface surface, const Rect& rect) {
 
 }  // namespace
 
-const Painter log_painter{measure_log, draw_log, 1.3f};
-const Painter queue_painter{measure_queue, draw_queue};
+const Painter log_painter{
+    .measure = measure_log, .draw = draw_log, .stretch_max = 1.3f, .limits_rows = true};
+const Painter queue_painter{.measure = measure_queue, .draw = draw_queue, .limits_rows = true};
 
 }  // namespace netsplit::ui::views

@@ -37,8 +37,8 @@ const views::Painter& painter_of(const viz::DataView& view) {
 }
 
 std::size_t rows_left_out(const Subject& subject) {
-  const bool draws_all = subject.view().kind >= viz::Kind::ring;
-  return draws_all ? 0 : subject.view().rows.size() - subject.row_count();
+  if (!painter_of(subject.view()).limits_rows) return 0;
+  return subject.view().rows.size() - subject.row_count();
 }
 
 float note_indent(const viz::DataView& view) {

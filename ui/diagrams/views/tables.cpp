@@ -163,7 +163,7 @@ void draw_clocks(const Subject& subject, Surface surface, const Rect& rect) {
 
 }  // namespace
 
-const Painter table_painter{measure_table, draw_table};
+const Painter table_painter{.measure = measure_table, .draw = draw_table, .limits_rows = true};
 const Painter clocks_painter{measure_clocks, draw_clocks};
 
 }  // namespace netsplit::ui::views

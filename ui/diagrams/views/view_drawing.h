@@ -44,7 +44,8 @@ struct Size {
 struct Painter {
   Size (*measure)(const Subject& subject, float width);
   void (*draw)(const Subject& subject, Surface surface, const Rect& rect);
-  float stretch_max = 1;  // as a picture, the view may be this many times as high as measured
+  float stretch_max = 1;     // as a picture, the view may be this many times as high as measured
+  bool limits_rows = false;  // it draws only the subject's first `row_count()` rows
 };
 
 extern const Painter table_painter, clocks_painter;  // tables.cpp

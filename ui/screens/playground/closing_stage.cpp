@@ -52,7 +52,7 @@ std::vector<Input> lasting_cuts(const Scene& scene) {
   const std::vector<Action>& tools = playground.exercise->tools;
   if (std::find(tools.begin(), tools.end(), Action::cut) == tools.end()) return cuts;
   for (const AppliedInput& applied : scene.timeline->journal().inputs()) {
-    const bool changes_links = applied.input.action <= Action::isolate;
+    const bool changes_links = cuts_or_heals(applied.input.action);
     if (!applied.input.by_hand || !changes_links || applied.step > scene.timeline->cursor_step())
       continue;
     Input& cut = cuts.emplace_back(applied.input);

@@ -8,11 +8,6 @@
 
 namespace netsplit::check {
 
-bool cuts_or_heals(Action action) {
-  return action == Action::cut || action == Action::heal || action == Action::partition ||
-         action == Action::isolate;
-}
-
 Phrase links_in_words(const Input& line, const Topology& topology) {
   std::vector<Phrase> groups;
   std::size_t named = 0;

@@ -15,9 +15,6 @@
 
 namespace netsplit::check {
 
-// Does the action cut or heal links, and no draw decides which?
-bool cuts_or_heals(Action action);
-
 // "the network splits: a, b | everyone else", "the link between a and b is cut"
 Phrase links_in_words(const Input& line, const Topology& topology);
 

@@ -19,7 +19,9 @@ constexpr Time grid_points_max = 10'000;  // in a whole run
 
 bool has_unbounded_latency(const Setup& setup) {
   const auto is_unbounded = [](const LinkSpec& link) {
-    return link.latency.model > LatencyModel::uniform && link.latency.spread_us > 0;
+    const LatencyModel model = link.latency.model;
+    return model != LatencyModel::fixed && model != LatencyModel::uniform &&
+           link.latency.spread_us > 0;
   };
   return is_unbounded(setup.network.link) ||
          std::any_of(setup.links.begin(), setup.links.end(),

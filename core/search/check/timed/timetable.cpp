@@ -26,7 +26,8 @@ const char* unsupported_feature(const CheckedProtocol& protocol, const Setup& se
     has_cuts = has_cuts || reconfigures_links(input.action);
     if (input.action == Action::link) links.push_back(input.link);
     if (input.action == Action::clock_ntp) return "clocks that NTP adjusts";
-    if (input.action >= Action::wipe) return "disk faults in the schedule";
+    if (subject_of(input.action) == ActionSubject::disks) return "disk faults in the schedule";
+    if (subject_of(input.action) == ActionSubject::generators) return "generated traffic or chaos";
     if (input.action == Action::alter) return "messages that are altered in flight";
     if (input.action == Action::fire || input.action == Action::deliver)
       return "a schedule that fires a timer or delivers a message early";
@@ -45,9 +46,7 @@ const char* unsupported_feature(const CheckedProtocol& protocol, const Setup& se
 
 }  // namespace
 
-bool reconfigures_links(Action action) {
-  return cuts_or_heals(action) || action == Action::cut_random || action == Action::link;
-}
+bool reconfigures_links(Action action) { return subject_of(action) == ActionSubject::links; }
 
 bool targets_message(Action action) {
   return action == Action::drop || action == Action::duplicate || action == Action::delay;
