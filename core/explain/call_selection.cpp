@@ -528,21 +528,18 @@ std::vector<std::string> exchange_keys(const CallGraph& graph) {
 }
 
 std::vector<int> racing_read_lines(const InspectedRun& run, const CallGraph& graph) {
-  const auto is_read = [](const Exchange& call) {
-    return call.name == "Get" || call.name == "Select";
-  };
   std::vector<int> lines;
   for (const Exchange& read : graph.exchanges) {
     const RunningHandler& reader = graph.handlers[read.caller];
     // A poll that leads to nothing is repeated, so a stale result does no harm.
-    if (!is_read(read) || is_part(run.session, read.from) || read.request_step == no_step ||
+    if (!read.request.is_read || is_part(run.session, read.from) || read.request_step == no_step ||
         &graph.exchanges[reader.exchanges.back()] == &read)
       continue;
     const auto races = [&](const Exchange& write) {
       const std::size_t end = write.request.transaction.empty()
                                   ? write.request_step
                                   : graph.handlers[write.caller].last_step;
-      return write.caller != read.caller && write.to == read.to && !is_read(write) &&
+      return write.caller != read.caller && write.to == read.to && !write.request.is_read &&
              table_of(write) == table_of(read) && write.request_step < reader.last_step &&
              read.request_step < end;
     };

@@ -415,22 +415,12 @@ class CallWriter {
     if (step.kind != Kind::timer) return made;
     const TimerInfo& timer = run_.session.protocol().timers[run_.event_of(row.step).label];
     if (const Phrase own = timer_sentence(timer, step.node); !own.empty()) made.sentence = own;
-    if (timer.name == "visibility" && is_part(run_.session, step.node) &&
-        is_first_delivery(row.step))
+    const auto ends_delay = [](const HandlerNote& note) {
+      return note.kind == HandlerNote::Kind::ends_delay;
+    };
+    if (std::any_of(step.notes.begin(), step.notes.end(), ends_delay))
       made.sentence = phrase("{}: a delayed message becomes available", {name_of_node(step.node)});
     return made;
-  }
-
-  // A queue hides a message with the same timer before it has ever delivered it. The second number
-  // of a receipt counts the deliveries.
-  bool is_first_delivery(std::size_t timer) const {
-    const auto is_first = [&](const Exchange& call) {
-      const std::size_t receipt = call.request.text.rfind("receipt: \"");
-      const std::size_t dot = call.request.text.find('.', receipt);
-      return call.sent_step == timer && dot != std::string::npos &&
-             call.request.text.compare(dot, 3, ".1\"") == 0;
-    };
-    return std::any_of(graph_.exchanges.begin(), graph_.exchanges.end(), is_first);
   }
 
   // Empty unless the timer is a lease, or belongs to a built-in part.

@@ -18,16 +18,18 @@ struct NarratedMessage {
   // In JavaScript: the arguments without parentheses, or the result, which is empty for undefined.
   std::string text;
   std::string transaction;  // the id of the database transaction that a statement belongs to
-  FIELDS(kind, call, text, transaction)
+  bool is_read = false;     // the receiving part lists this request in its `reads`
+  FIELDS(kind, call, text, transaction, is_read)
 };
 
 // Something that a handler did, and that the trace does not show.
 struct HandlerNote {
   enum class Kind : std::uint8_t {
-    calls,      // `number` is the call's, and `offset` its place in the source, or 0
-    times_out,  // `number` is the call's
-    waits,      // in ctx.until()
-    wakes,      // `number` counts the node's waits in ctx.until(), from the oldest
+    calls,       // `number` is the call's, and `offset` its place in the source, or 0
+    times_out,   // `number` is the call's
+    waits,       // in ctx.until()
+    wakes,       // `number` counts the node's waits in ctx.until(), from the oldest
+    ends_delay,  // a queue's timer releases a message for its first delivery
   };
   Kind kind{};
   NodeId node;

@@ -108,6 +108,8 @@ declare function noteSelector(name: string, hasData?: boolean): void;
 declare function noteMistake(text: string, word?: string): void;
 /** Tells `verify` that this run depends on a simplification of a built-in part, which `verify` then lifts, or lists under "Not modelled". */
 declare function noteSimplification(name: string): void;
+/** Tells an explanation that this timer releases a message which a part has never delivered. */
+declare function noteDelayEnded(): void;
 /** Whether a timer has resumed this handler. A part uses it to tell the timeout of its own call from a timeout that the callee has passed on. */
 declare function resumedByTimer(): boolean;
 /** Records that the design reads a table or column, or that it exists. A name that is read, and exists in no run, gets a warning. */

@@ -423,9 +423,8 @@ class Verifier {
     coverage.merge(timed_probe_.coverage());
     // The untimed check leaves the fault model, so the code that it reaches does not count. A
     // constant that has lost its identity there still invalidates its proofs.
-    for (const auto& used : untimed_probe_.coverage().simplifications) {
-      if (used.first.starts_with("constant ")) coverage.simplifications.insert(used);
-    }
+    coverage.constant_saved |= untimed_probe_.coverage().constant_saved;
+    coverage.constant_compared |= untimed_probe_.coverage().constant_compared;
     return coverage;
   }
 

@@ -72,11 +72,7 @@ std::map<CallOutcome, bool> outcomes_of(const fuzz::ScriptCoverage::Call& call,
 // A saved array, Map or Set comes back as a copy, which is not identical to the constant that it
 // was in Node.js. core/script/interpreter/mistakes.cpp reports both halves of this condition.
 bool may_have_compared_saved_constant(const fuzz::ScriptCoverage& coverage) {
-  const auto has = [&](std::string_view name) {
-    return std::any_of(coverage.simplifications.begin(), coverage.simplifications.end(),
-                       [&](const auto& one) { return one.first == name; });
-  };
-  return has("constant saved") && has("constant compared");
+  return coverage.constant_saved && coverage.constant_compared;
 }
 
 // Without requests, a protocol may still do all its work by itself, as in a leader election.

@@ -28,7 +28,7 @@ export default [
     languageOptions: {
       globals: Object.fromEntries(
         ['token', 'epoch', 'logIndex', 'lock', 'log', 'equal', 'hash', 'console', 'Failure', 'microseconds', 'checkedOptions', 'noteSelector',
-          'noteMistake', 'noteSchema', 'noteSimplification', 'resumedByTimer', 'watchedRow', 'structuredClone', 'withoutUndefined'].map((name) => [name, 'readonly'])),
+          'noteDelayEnded', 'noteMistake', 'noteSchema', 'noteSimplification', 'resumedByTimer', 'watchedRow', 'structuredClone', 'withoutUndefined'].map((name) => [name, 'readonly'])),
     },
   },
   {

@@ -24,6 +24,7 @@ class NoteTaker final : public Probe {
     add_if(Observation::Kind::call_timed_out, HandlerNote::Kind::times_out);
     add_if(Observation::Kind::condition_awaited, HandlerNote::Kind::waits);
     add_if(Observation::Kind::condition_met, HandlerNote::Kind::wakes);
+    add_if(Observation::Kind::delay_ended, HandlerNote::Kind::ends_delay);
   }
 
  private:

@@ -30,6 +30,7 @@
   const observed = {
     sent: 0, handled: 1, responded: 2, late: 3, succeeded: 4, refused: 5, timed_out: 6,
     awaited: 7, met: 8, created: 9, nothing: 10, something: 11, default_timeout: 12,
+    delay_ended: 13,
   };
 
   /** @type {typeof noteSelector} */
@@ -94,6 +95,7 @@
     checkedOptions: { value: checked_options },
     noteSelector: { value: note_selector },
     noteMistake: { value: note_mistake },
+    noteDelayEnded: { value: () => native.observeCall(observed.delay_ended, ctx.self, 0) },
     noteSimplification: { value: native.simplification },
     resumedByTimer: { value: () => native.frame().content?.["_#wait"] === ending.timer },
     noteSchema: { value: prelude.note_schema },

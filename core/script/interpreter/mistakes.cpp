@@ -51,7 +51,8 @@ void Mistakes::add_natives(JSValueConst native) {
   machine_.add_function(native, "simplification", 1,
                         [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
                           Machine& machine = Machine::of(context);
-                          machine.mistakes.note_simplification(machine.text(given[0]));
+                          machine.mistakes.observe({.kind = Observation::Kind::simplification_used,
+                                                    .text = machine.text(given[0])});
                           return JS_UNDEFINED;
                         });
   machine_.add_function(
@@ -85,10 +86,9 @@ void Mistakes::warn_at_word(std::string_view stack, const std::string& word, std
   if (machine_.around != nullptr) machine_.around->warn(warning);
 }
 
-void Mistakes::note_simplification(std::string name) {
+void Mistakes::observe(const Observation& observation) {
   Surroundings* listener = machine_.handler != nullptr ? machine_.handler : machine_.view;
-  if (listener != nullptr)
-    listener->observe({Observation::Kind::simplification_used, nobody, 0, 0, std::move(name)});
+  if (listener != nullptr) listener->observe(observation);
 }
 
 std::string Mistakes::schema_warning(bool is_table, const std::string& name, bool exists) {
@@ -222,7 +222,7 @@ void Mistakes::note_loss(const Role& role, const PackedValues::Loss& loss) {
   using Loss = PackedValues::Loss;
   if (loss.kind == Loss::identity) {
     if (!machine_.is_loaded()) has_constant_in_initial_state_ = true;
-    note_simplification("constant saved");
+    observe({Observation::Kind::constant_saved});
     return note_lost_identity();
   }
   if (loss.kind == Loss::changed_constant) note_lost_identity();
@@ -259,8 +259,8 @@ void Mistakes::note_equal_contents(JSValueConst a, JSValueConst b) {
   const bool is_a_constant = constants.number_of(a).has_value();
   if (is_a_constant != constants.number_of(b).has_value()) {
     if (quickjs_kind(a) != QUICKJS_OBJECT) {
-      note_simplification("constant compared");
-      if (has_constant_in_initial_state_) note_simplification("constant saved");
+      observe({Observation::Kind::constant_compared});
+      if (has_constant_in_initial_state_) observe({Observation::Kind::constant_saved});
     }
     note(
         "this compares a constant with a copy, and the two are never identical. Messages, timers "

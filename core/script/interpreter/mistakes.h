@@ -14,6 +14,7 @@
 #include "core/script/declaration.h"
 #include "core/script/interpreter/packed_values.h"
 #include "core/script/script_types.h"
+#include "core/search/threads/probe.h"
 
 namespace netsplit::script {
 
@@ -52,7 +53,7 @@ class Mistakes {
   void warn_once(const Fault& warning);
   void note_lost_identity();
   void note_loss(const Role& role, const PackedValues::Loss& loss);
-  void note_simplification(std::string name);
+  void observe(const Observation& observation);
   void note_equal_contents(JSValueConst a, JSValueConst b);
   void warn_at(JSValueConst function, std::string text);
   void warn_at_word(std::string_view stack, const std::string& word, std::string text);

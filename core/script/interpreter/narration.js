@@ -107,16 +107,17 @@
   /** @type {(role: any, name: string, content: Record<string, any>) => unknown[]} */
   const message = (role, name, content) => {
     const { "_#call": call = 0, "_#wait": ending, ...fields } = content;
-    if (ending === endings.nothing) return [kinds.result, call, "", ""];
-    if (ending === endings.value) return [kinds.result, call, literal(fields.value), ""];
-    if (ending === endings.record) return [kinds.result, call, literal(fields), ""];
+    if (ending === endings.nothing) return [kinds.result, call, "", "", false];
+    if (ending === endings.value) return [kinds.result, call, literal(fields.value), "", false];
+    if (ending === endings.record) return [kinds.result, call, literal(fields), "", false];
     if (ending === endings.failure)
-      return [kinds.failure, call, `Failure(${literal(fields.code)})`, ""];
+      return [kinds.failure, call, `Failure(${literal(fields.code)})`, "", false];
     const is_statement = "connect" in role && "tx" in fields && "isolation" in (role.options ?? {});
     const transaction = is_statement ? literal(fields.tx) : "";
     if (is_statement) delete fields.tx;
     const kind = call > 0 ? kinds.request : kinds.one_way;
-    return [kind, call, arguments_of(role, name, fields), transaction];
+    const is_read = "connect" in role && Boolean(role.reductions?.reads?.includes(name));
+    return [kind, call, arguments_of(role, name, fields), transaction, is_read];
   };
 
   return { part_changes, message };

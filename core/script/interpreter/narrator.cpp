@@ -35,6 +35,7 @@ Narration narrate_query(Machine& machine, const NarrationQuery& query) {
     JS_ToInt64(machine.context(), &narration.message.call, element(1));
     narration.message.text = machine.text(element(2));
     narration.message.transaction = machine.text(element(3));
+    narration.message.is_read = JS_ToBool(machine.context(), element(4)) == 1;
     return narration;
   }
   narration.changes.emplace();

@@ -146,6 +146,7 @@ export class Queue extends Part {
     if (this.options.fifo) this.disk._expired?.set(id, items[index].receives);
     if (items[index].receives >= this.options.maxReceives) dead.push(...items.splice(index, 1));
     else if (items[index].receives > 0) noteSimplification("queue retention");
+    else noteDelayEnded();
     this.deliver(ctx);
   }
 

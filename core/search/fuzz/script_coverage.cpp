@@ -44,6 +44,12 @@ void ScriptCoverage::add(NodeId node, const Observation& observation) {
     case Observed::saving_may_matter:
       saving_may_matter = true;
       break;
+    case Observed::constant_saved:
+      constant_saved = true;
+      break;
+    case Observed::constant_compared:
+      constant_compared = true;
+      break;
     case Observed::saving_mattered:
       saving_mattered.insert(observation.value);
       break;
@@ -70,7 +76,7 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
     insert_all(own.outcomes, call.outcomes);
     insert_all(own.routes, call.routes);
     own.timeout_us = std::min(own.timeout_us, call.timeout_us);
-    raise_to(own.uses_default_timeout, call.uses_default_timeout);
+    raise_to(own.default_timeout_us, call.default_timeout_us);
   }
   for (const auto& [selector, use] : other.selectors) raise_to(selectors[selector], use);
   for (const auto& [timer, length_us] : other.longest_timers_us)
@@ -79,6 +85,8 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
   insert_all(other_calls, other.other_calls);
   insert_all(saving_mattered, other.saving_mattered);
   raise_to(saving_may_matter, other.saving_may_matter);
+  raise_to(constant_saved, other.constant_saved);
+  raise_to(constant_compared, other.constant_compared);
   insert_all(wall_clock_readers, other.wall_clock_readers);
   insert_all(successful_clients, other.successful_clients);
   insert_all(simplifications, other.simplifications);
@@ -107,6 +115,7 @@ void RunProbe::observe(NodeId node, const Observation& observation) {
     awaits_timer_ = latest_[node] = &coverage_.calls.at({observation.value, observation.text});
     open_[{node, observation.peer, observation.number}] = {awaits_timer_};
   } else if (kind == Observed::timeout_set && just_sent != nullptr) {
+    latest_timeout_us_ = observation.value;
     just_sent->timeout_us = std::min(just_sent->timeout_us, observation.value);
   } else if (kind == Observed::request_handled || kind == Observed::response_sent) {
     follow({observation.peer, node, observation.number}, kind);
@@ -122,7 +131,7 @@ void RunProbe::follow(const CallId& id, Observed stage) {
   OpenCall& call = found->second;
   std::set<CallOutcome>& outcomes = call.site->outcomes;
   if (stage == Observed::default_timeout_used) {
-    call.site->uses_default_timeout = true;
+    call.site->default_timeout_us = latest_timeout_us_;
   } else if (stage == Observed::request_handled) {
     call.was_handled = true;
     if (call.timed_out) outcomes.insert(CallOutcome::took_effect_late);

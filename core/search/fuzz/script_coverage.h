@@ -30,7 +30,7 @@ struct ScriptCoverage {
     std::set<CallOutcome> outcomes;
     std::set<std::pair<NodeId, NodeId>> routes;  // each caller with its callee
     Time timeout_us = never_us;                  // the shortest
-    bool uses_default_timeout = false;
+    Time default_timeout_us = 0;                 // 0 if the call always states its timeout
   };
 
   std::map<CallSite, Call> calls;
@@ -39,6 +39,8 @@ struct ScriptCoverage {
   std::set<std::int64_t> handlers;
   std::set<std::int64_t> other_calls;  // the offsets of those that ran, but did not call a part
   bool saving_may_matter = false;
+  bool constant_saved = false;
+  bool constant_compared = false;
   std::set<std::int64_t> saving_mattered;  // the offsets, with the semantics of Node.js
   std::map<std::pair<NodeId, std::int64_t>, Time> longest_timers_us;  // by node and kind
   std::set<NodeId> wall_clock_readers;
@@ -92,6 +94,7 @@ class RunProbe final : public Probe {
   std::map<CallId, OpenCall> open_;
   std::map<NodeId, ScriptCoverage::Call*> latest_;  // each node's latest call
   ScriptCoverage::Call* awaits_timer_ = nullptr;    // the next timer is this call's timeout
+  Time latest_timeout_us_ = 0;
   ProbeScope scope_{this};
 };
 

@@ -24,7 +24,7 @@ enum class Precondition : std::uint8_t {
 };
 
 struct Observation {
-  // async_runtime.js uses the numbers of the kinds up to `selected_something`.
+  // async_runtime.js uses the numbers of the kinds up to `delay_ended`.
   enum class Kind : std::uint8_t {
     // The stages of an awaited call. `peer` is the other node, and `number` the call's number.
     call_sent,  // `text` is the request's name
@@ -42,15 +42,18 @@ struct Observation {
     selected_nothing,
     selected_something,
     default_timeout_used,  // by the call `number` to `peer`, which has just been sent
+    delay_ended,           // a part's timer has released a message that was never delivered before
     // The script's own code has done something, at the offset `value` of the source.
     call_site_reached,    // without calling a part there
     call_number_read,     // in a simulated run too
     precondition_failed,  // only in a model check; `number` is a Precondition
+    constant_saved,       // an array, a Map or a Set, which comes back as a copy
+    constant_compared,    // with a copy of such a constant
     // A handler has used an order of keys or a shared object, and saving a state preserves neither.
     saving_may_matter,
     saving_mattered,      // with the semantics of Node.js; `text` is the warning, with its place
     constant_changed,     // likewise
-    simplification_used,  // `text` is its name in core/verify/verify_gaps.cpp
+    simplification_used,  // `text` is its name in assumption_variations.cpp
 
     handler_ran,  // `number` counts the protocol's messages, then its timers, then its requests
     timer_set,    // `number` is the timer's kind

@@ -131,12 +131,13 @@ bool reads_clock(const Session& initial, const SearchControl& control) {
   return finish_run(*run, control) && check::has_read_clock(*run);
 }
 
-bool has_call_with_default_timeout(const Exercised& exercised) {
-  const auto& calls = exercised.coverage.calls;
-  return std::any_of(calls.begin(), calls.end(), [](const auto& entry) {
-    const auto& [site, call] = entry;
-    return site.first != 0 && call.uses_default_timeout;
-  });
+// Zero if every call in the script's own code states its timeout.
+Time used_default_timeout_us(const Exercised& exercised) {
+  Time timeout_us = 0;
+  for (const auto& [site, call] : exercised.coverage.calls) {
+    if (site.first != 0) timeout_us = std::max(timeout_us, call.default_timeout_us);
+  }
+  return timeout_us;
 }
 
 }  // namespace
@@ -457,13 +458,13 @@ std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) co
     }
     if (!clients_.empty()) variations.push_back(call_after_expiry(exercised));
     const Time patience_us = std::max(longest_fault_of(scenario_), seconds(30));
-    if (has_call_with_default_timeout(exercised)) {
+    if (const Time default_us = used_default_timeout_us(exercised); default_us > 0) {
       const std::string timeout = "\"" + format_duration(patience_us) + "\"";
       variations.push_back({.kind = VariationKind::timeout,
                             .what = phrase("a caller that waits longer"),
                             .setting = "{ timeout: " + timeout + " }",
                             .consequence = Consequence::workload,
-                            .statement = "{ timeout: \"3s\" }",
+                            .statement = "{ timeout: \"" + format_duration(default_us) + "\" }",
                             .cases = {with_default(own_, "timeout", timeout)}});
     }
   }
