@@ -43,6 +43,9 @@ lab.test('exploring in a Worker finds the stale write, which opens beside the ru
   for (const program of ['netsplit.wasm', 'netsplit-worker.wasm']) {
     assert.equal(at.requests.filter((url) => url.includes(program)).length, 1, `${program} was loaded once`);
   }
+  const download = at.page.waitForEvent('download');
+  await at.command('check_save', 0);
+  assert.equal((await download).suggestedFilename(), 'lock-fenced-no-stale-write.json');
   await scroll_to(at, 'check.open.0');
   await at.press('check.open.0');
   const shown = await at.shows((state) => state.scenario.title === 'A shortest run that violates "no stale write"', 'it is open');
@@ -94,7 +97,7 @@ lab.test('while a Worker works the page draws every frame, and cancelling ends t
   await at.rests();
 });
 
-lab.test('a sweep, a smaller run of what it found, and the judged history', async (at) => {
+lab.test('the Worker also sweeps, shrinks, judges a history and fuzzes', async (at) => {
   await unfenced(at);
   await at.command('check_set', 'seeds=500');
   await at.command('check', 'sweep');
@@ -108,10 +111,6 @@ lab.test('a sweep, a smaller run of what it found, and the judged history', asyn
   const judged = task(await ended(at, 'judge'), 'judge');
   assert.equal(judged.error, '');
   assert.ok(judged.findings.length > 0);
-}, { fragment: '#lock-fenced' });
-
-lab.test('the fuzzer finds the stale write', async (at) => {
-  await unfenced(at);
   await at.command('check', 'fuzz');
   const fuzzed = task(await ended(at, 'fuzz'), 'fuzz');
   assert.equal(fuzzed.error, '');
@@ -131,14 +130,4 @@ lab.test('the same by keyboard as text: start, hear the answer, open it, go back
   await at.focus('#mirror-check-back');
   await at.page.keyboard.press('Enter');
   await at.shows((state) => !state.checker.found, 'back');
-}, { fragment: '#lock-fenced' });
-
-lab.test('what was found is saved as a file', async (at) => {
-  await unfenced(at);
-  await at.command('check', 'explore');
-  await ended(at, 'explore');
-  const download = at.page.waitForEvent('download');
-  await at.command('check_save', 0);
-  const file = await download;
-  assert.equal(file.suggestedFilename(), 'lock-fenced-no-stale-write.json');
 }, { fragment: '#lock-fenced' });

@@ -181,13 +181,19 @@ lab.test('on a phone, a finger scrolls the lesson', async (at) => {
   assert.equal(after.time_us, 0, 'and nothing was pressed');
 }, phone);
 
-lab.test('on a phone, two fingers zoom the network', async (at) => {
+lab.test('on a phone, two fingers zoom the network, and the space-time diagram', async (at) => {
   const first = await at.node('alice');
   const path = Array.from({ length: 6 }, (_, i) => [{ x: 195 - 20 - i * 12, y: 300 }, { x: 195 + 20 + i * 12, y: 300 }]);
   await (await fingers(at, ...path)).lift();
   await at.until(async () => (await at.node('alice')).x < first.x - 30, 'the nodes move apart');
   await at.rests();
   assert.equal((await at.mirror()).links.every((link) => link.state === 'open'), true);
+
+  await at.command('end');
+  await at.press('tab.time');
+  const y = (await at.area('scrubber')).y - 60;
+  await (await fingers(at, ...path.map((points) => points.map(({ x }) => ({ x, y }))))).lift();
+  await at.shows(({ diagram }) => diagram.to - diagram.from < 6_000_000, 'the diagram shows less time');
 }, phone);
 
 lab.test('on a phone, a long press opens the node’s menu', async (at) => {

@@ -1,4 +1,4 @@
-// What a person does in the window, with the mouse on the canvas.
+// The mouse and dropped files reach the window. tests/ui checks what each tool and gesture then does.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,63 +28,7 @@ lab.test('the cut tool cuts a link by a click, heals it by another, and the addr
   await at.until(() => at.page.evaluate((before) => location.hash !== before, cut), 'the address changes again');
 });
 
-lab.test('a drag across two links cuts both', async (at) => {
-  const one = await at.link('alice', 'lock');
-  const other = await at.link('bob', 'lock');
-  const reach = (other.x - one.x) * 0.2;
-  await at.drag({ x: one.x - reach, y: one.y + 1 }, { x: other.x + reach, y: other.y + 1 });
-  await at.shows((state) => state.links.filter((link) => link.state === 'cut').length === 2, 'both are cut');
-});
-
-lab.test('the pause tool stops a process and lets it run again', async (at) => {
-  await at.command('select_tool', 'pause');
-  await at.click(await at.node('alice'));
-  await at.until(async () => (await at.node('alice')).condition === 'paused', 'alice is paused');
-  await at.click(await at.node('alice'));
-  await at.until(async () => (await at.node('alice')).condition === 'up', 'alice runs again');
-});
-
-lab.test('a lasso round a node parts it from the rest, and a click on the region heals it', async (at) => {
-  await at.press('tool.partition');
-  const alice = await at.node('alice');
-  await at.page.mouse.move(alice.x + 60, alice.y);
-  await at.page.mouse.down();
-  for (let turn = 0; turn < 6.2; turn += 0.3) {
-    await at.page.mouse.move(alice.x + 60 * Math.cos(turn), alice.y + 60 * Math.sin(turn));
-  }
-  await at.page.mouse.up();
-  const state = await at.shows((seen) => seen.islands.length === 1, 'a region is cut off');
-  assert.match(state.islands[0], /^alice cannot reach/);
-  await at.click({ x: alice.x - (await at.area('node.alice')).w / 2 - 12, y: alice.y - 10 });
-  await at.press('menu.heal_island');
-  await at.shows((seen) => seen.islands.length === 0, 'the partition is healed');
-});
-
-lab.test('a clock dragged to the right runs fast, and its menu steps it', async (at) => {
-  await at.press('tool.clock');
-  const bob = await at.node('bob');
-  await at.drag(bob, { x: bob.x + 90, y: bob.y });
-  await at.until(async () => (await at.node('bob')).drift_ppm > 10_000, 'his clock runs fast');
-  await at.click(await at.node('bob'));
-  await at.press('menu.step.on_second');
-  await at.until(async () => (await at.node('bob')).wall_error_us >= 1_000_000, 'it was stepped');
-});
-
-lab.test('a message is opened by a click, altered by typing, and dropped', async (at) => {
-  await at.command('seek', 7_600_000);
-  const message = await at.still(({ messages }) => messages.length === 1 && messages[0], 'one message is on its way');
-  assert.equal(message.label, 'Write(value=alice, token=1)');
-  await at.click(message);
-  await at.press('action.more');
-  await at.press('field.token');
-  await at.type('7');
-  await at.page.keyboard.press('Enter');
-  await at.shows((state) => state.messages[0]?.label === 'Write(value=alice, token=7)', 'its token is another');
-  await at.press('menu.drop');
-  await at.shows((state) => state.messages.length === 0, 'it is gone');
-});
-
-lab.test('one step on, one step back, and a pull at the time line', async (at) => {
+lab.test('one step on, and one step back', async (at) => {
   const first = await at.mirror();
   await at.press('step');
   await at.press('step');
@@ -92,22 +36,6 @@ lab.test('one step on, one step back, and a pull at the time line', async (at) =
   assert.ok(second.time_us > first.time_us);
   await at.press('step_back');
   await at.shows((state) => state.step === first.step + 1, 'one step back');
-  await at.command('seek', 5_000_000);
-  await at.shows((state) => state.time_us === 5_000_000, 'five seconds in');
-  const line = await at.area('scrubber');
-  const y = line.y + line.h / 2;
-  await at.drag({ x: line.x + line.w * 0.5, y }, { x: line.x + line.w * 0.2, y });
-  await at.shows((state) => Math.abs(state.time_us - 2_000_000) < 50_000, 'two seconds in');
-});
-
-lab.test('the lock lies: at its end, storage has taken a stale write, with a reason', async (at) => {
-  await at.command('end');
-  // Another rule is broken before it, and for a moment the lesson's question withholds this one.
-  const stale = (seen) => seen.properties.find((one) => one.name === 'no_stale_write');
-  const broken = stale(await at.shows((seen) => stale(seen).standing === 'violated', 'the rule is broken'));
-  assert.ok(broken.why.length > 10);
-  await at.command('bad_event', 'no_stale_write');
-  await at.shows((seen) => seen.time_us === broken.at_us, 'the moment it broke');
 });
 
 lab.test('a press that leaves the canvas is not lost: the time line follows the mouse outside', async (at) => {
