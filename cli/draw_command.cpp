@@ -14,7 +14,7 @@
 #include "core/report/picture/system_fonts.h"
 #include "core/scenario/registry.h"
 #include "core/verify/findings/found_scenario.h"
-#include "ui/run_picture.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/workspace/explained_run.h"
 #include "ui/workspace/workspace.h"
 

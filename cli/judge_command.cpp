@@ -17,7 +17,7 @@
 #include "core/report/run_report.h"
 #include "core/scenario/registry.h"
 #include "ui/diagrams/history_chart/picture.h"
-#include "ui/run_picture.h"
+#include "ui/diagrams/run_picture.h"
 
 namespace netsplit::cli {
 namespace {

@@ -1,4 +1,4 @@
-# netsplit-bench, from tests/bench: built only on request (`./dev bench`, or --target netsplit-bench).
+# netsplit-bench, from tests/bench: built by `./dev bench`, and without optimisation by `./dev test --slow`.
 netsplit_sources(bench_sources tests/bench)
 if(NOT bench_sources)
   return()
@@ -27,15 +27,12 @@ else()
     return()
   endif()
 endif()
-if(NOT TARGET netsplit_ui)
-  list(FILTER bench_sources EXCLUDE REGEX "/(network|space_time)_bench\\.cpp$")
-endif()
 add_executable(netsplit-bench EXCLUDE_FROM_ALL ${bench_sources})
 set_target_properties(netsplit-bench PROPERTIES UNITY_BUILD OFF)  # what is measured is compiled alone
-target_link_libraries(netsplit-bench PRIVATE netsplit_script netsplit_json benchmark::benchmark)
-if(TARGET netsplit_ui)
-  target_link_libraries(netsplit-bench PRIVATE netsplit_ui)
+if(CMAKE_BUILD_TYPE STREQUAL "Debug")  # CI checks only that it builds
+  target_compile_options(netsplit-bench PRIVATE -O0)
 endif()
+target_link_libraries(netsplit-bench PRIVATE netsplit_ui netsplit_script netsplit_json benchmark::benchmark)
 if(NOT EMSCRIPTEN)
   target_link_libraries(netsplit-bench PRIVATE netsplit_threads)  # what `netsplit check` works with
 endif()

@@ -66,6 +66,7 @@ if(NETSPLIT_SANITIZE)  # its triangles are a third of a frame; what we hand it i
   set_source_files_properties(${imgui_SOURCE}/imgui_draw.cpp PROPERTIES COMPILE_OPTIONS "-O1;-fno-sanitize=undefined")
 endif()
 netsplit_runs_seldom(imgui)
+netsplit_optimise_lightly(imgui)
 if(EMSCRIPTEN)
   target_compile_options(imgui PRIVATE -fno-rtti)
 else()

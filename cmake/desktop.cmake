@@ -14,7 +14,9 @@ netsplit_sources(desktop_sources ui/desktop ui/desktop/window)
 add_executable(netsplit-desktop WIN32 ${desktop_sources} ${windows_resources})
 target_link_libraries(netsplit-desktop PRIVATE ${typesetter} ${dialogs} netsplit_ui netsplit_script netsplit_threads
   netsplit_cli11 imgui_glfw)
-set_source_files_properties(ui/desktop/window/options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # CLI11 is slow to compile
+set_source_files_properties(ui/desktop/window/options.cpp PROPERTIES COMPILE_OPTIONS -fexceptions)  # for CLI11
+netsplit_runs_seldom(netsplit-desktop)
+netsplit_optimise_lightly(netsplit-desktop)
 
 # ui/desktop/window/icon.cpp includes the page's icon as a string literal.
 file(READ web/icon.svg icon)

@@ -1,9 +1,11 @@
 # The doctest files, built in two ways. For a full run they are compiled in batches into two programs, doctests-quick
-# and doctests-slow. For `./dev test PATTERN` each file also has a program of its own, which is built only on request
-# and run by `ctest -C alone`.
+# and doctests-slow. `./dev test PATTERN` names the matching files in NETSPLIT_SELECTED_TESTS, and they are compiled one by
+# one into doctests-selected, which `ctest -C selected` runs.
+set(NETSPLIT_SELECTED_TESTS scenarios/golden_test CACHE STRING "The test files of doctests-selected, such as ui/lab_test")
 
 function(netsplit_test_options target)
   target_link_libraries(${target} PUBLIC netsplit_maelstrom netsplit_core netsplit_doctest netsplit_json netsplit_zlib)
+  set_target_properties(${target} PROPERTIES NETSPLIT_EXCEPTIONS ON)
   # An assertion then compiles to one call. An exception in it fails the whole test case.
   target_compile_definitions(${target} PRIVATE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
   if(NETSPLIT_SANITIZE)
@@ -23,7 +25,7 @@ function(netsplit_doctest_program target libraries)
   target_link_libraries(${target} PRIVATE doctest_main test_support ${libraries})
   # Of several copies of an inline function or a template, the linker keeps the first. These objects come before the
   # tests' own, or the product would run the tests' unoptimised copies and take twice as long.
-  foreach(part engine search protocols history formats)
+  foreach(part engine search protocols history formats verdicts)
     target_sources(${target} PRIVATE $<TARGET_OBJECTS:netsplit_${part}>)
   endforeach()
   if(netsplit_ui IN_LIST libraries)
@@ -54,7 +56,8 @@ if(NETSPLIT_SANITIZE OR EMSCRIPTEN)
 text layout: every experiment*,timed reductions: *every experiment*,design reductions: generated*,*three transactions that*,\
 design reductions: *duplicate*,explanation: *every experiment*")
 endif()
-# ./dev test --matrix sets the variable. Without it, the sanitizers skip the tests that mainly search compiled protocols.
+# ./dev test --matrix sets the variable. Without it, the sanitizers skip the tests that mainly search compiled protocols,
+# and run only one test of the window.
 if(NETSPLIT_SANITIZE AND NOT "$ENV{NETSPLIT_REPETITIONS}")
   string(APPEND skipped_files "|^(core/(checkpoint|test_verdicts|doomed_states|symmetry|widening|phold)\
 |scenarios/(check|compare|fault_injection|fault_model|generators|lesson|library|meters|playgrounds|random_requests|shrink\
@@ -70,7 +73,7 @@ if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
   endif()
 endif()
 set(script_libraries netsplit_script_wire netsplit_script netsplit_threads)
-if(EMSCRIPTEN OR (NETSPLIT_SANITIZE AND NOT "$ENV{NETSPLIT_REPETITIONS}"))
+if(EMSCRIPTEN)
   list(REMOVE_ITEM folders ui)
 else()
   netsplit_sources(desktop_parts ui/desktop)  # these need no window system
@@ -90,19 +93,23 @@ netsplit_sources(test_sources ${folders})
 set(support_sources ${test_sources})
 list(FILTER support_sources EXCLUDE REGEX "_test\\.cpp$")
 list(REMOVE_ITEM test_sources ${support_sources})
+if(NETSPLIT_SANITIZE AND NOT "$ENV{NETSPLIT_REPETITIONS}")
+  list(FILTER test_sources EXCLUDE REGEX "/tests/ui/[^/]*$")
+  list(APPEND test_sources ${PROJECT_SOURCE_DIR}/tests/ui/random_controls_test.cpp)
+endif()
 add_library(test_support STATIC ${support_sources})
 netsplit_test_options(test_support)
 set_source_files_properties(tests/core/source_rules_test.cpp tests/script/coverage_test.cpp tests/script/released_code_test.cpp
   tests/ui/phrases_test.cpp PROPERTIES
   COMPILE_DEFINITIONS NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
-# netsplit_doctest(name tier target alone_target option...): the same test cases, in the shared and in the own program.
-function(netsplit_doctest name tier target alone_target)
+# netsplit_doctest(name tier target option...): the same test cases, in the tier's program and in doctests-selected.
+function(netsplit_doctest name tier target)
   netsplit_test(${name} ${tier} ${target} ${target} --no-colors=true ${ARGN})
-  add_test(NAME ${name}.alone COMMAND ${alone_target} --no-colors=true ${ARGN} CONFIGURATIONS alone
+  add_test(NAME ${name}.selected COMMAND doctests-selected --no-colors=true ${ARGN} CONFIGURATIONS selected
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties(${name} ${name}.alone PROPERTIES FAIL_REGULAR_EXPRESSION "test cases: +0 ")
-  netsplit_list_test(${name} ${tier} ${alone_target} ${name}.alone)
+  set_tests_properties(${name} ${name}.selected PROPERTIES FAIL_REGULAR_EXPRESSION "test cases: +0 ")
+  netsplit_list_test(${name} ${tier} doctests-selected ${name}.selected)
 endfunction()
 
 # Sets `slow_cases` to a doctest filter for the slow test cases of a file; empty if it has none.
@@ -133,6 +140,8 @@ foreach(tier IN LISTS tiers)
   netsplit_large_sources(doctests-${tier} 2)
 endforeach()
 
+set(selected_libraries)
+set(selected_sources)
 foreach(source IN LISTS test_sources)
   file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR}/tests ${source})
   string(REGEX REPLACE "\\.cpp$" "" name ${path})
@@ -140,10 +149,11 @@ foreach(source IN LISTS test_sources)
   if(name MATCHES "${skipped_files}" OR (EMSCRIPTEN AND native_only))
     continue()
   endif()
-  string(REGEX MATCH "^[a-z]+" folder ${name})
-  string(REPLACE "/" "-" alone ${name})
-  netsplit_doctest_program(${alone} "${${folder}_libraries}" ${source})
-  set_target_properties(${alone} PROPERTIES UNITY_BUILD OFF)
+  if(name IN_LIST NETSPLIT_SELECTED_TESTS)
+    string(REGEX MATCH "^[a-z]+" folder ${name})
+    list(APPEND selected_libraries ${${folder}_libraries})
+    list(APPEND selected_sources ${source})
+  endif()
 
   netsplit_tier_of(${name})
   if(NOT tier IN_LIST tiers)  # in wasm, `./dev test` runs scenarios/golden_test alone; the rest compiles too slowly
@@ -153,10 +163,13 @@ foreach(source IN LISTS test_sources)
   set(excluded ${skipped_cases})
   netsplit_slow_cases_of(${name} ${source})
   if(slow_cases AND tier STREQUAL "quick" AND NOT skipped_cases)
-    netsplit_doctest(${name}.slow slow doctests-quick ${alone} ${file} "--test-case=${slow_cases}")
+    netsplit_doctest(${name}.slow slow doctests-quick ${file} "--test-case=${slow_cases}")
     set(excluded ${slow_cases})
   endif()
   list(TRANSFORM excluded PREPEND --test-case-exclude=)
   target_sources(doctests-${tier} PRIVATE ${source})
-  netsplit_doctest(${name} ${tier} doctests-${tier} ${alone} ${file} ${excluded})
+  netsplit_doctest(${name} ${tier} doctests-${tier} ${file} ${excluded})
 endforeach()
+list(REMOVE_DUPLICATES selected_libraries)
+netsplit_doctest_program(doctests-selected "${selected_libraries}" ${selected_sources})
+set_target_properties(doctests-selected PROPERTIES UNITY_BUILD OFF)

@@ -3,6 +3,9 @@
 
 set(NETSPLIT_RULES_AND_REASONS ${PROJECT_SOURCE_DIR}/scenarios/challenges/rules_and_reasons.json)  # not a scenario
 
+# Ninja runs a target's commands only after all libraries that it links are built, unless a target without libraries has them too.
+add_custom_target(netsplit_embedded)
+
 # netsplit_embed_json(out file namespace): a source that defines namespace::STEM_text(), which returns the file's text.
 function(netsplit_embed_json out file namespace)
   cmake_path(GET file STEM name)
@@ -11,6 +14,7 @@ function(netsplit_embed_json out file namespace)
     COMMAND ${CMAKE_COMMAND} -D KIND=json -D OUT=${generated} -D FILES=${file} -D NAMESPACE=${namespace}
       -P ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake
     DEPENDS ${file} ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake VERBATIM)
+  target_sources(netsplit_embedded PRIVATE ${generated})
   set(${out} ${generated} PARENT_SCOPE)
 endfunction()
 
@@ -36,6 +40,7 @@ function(netsplit_embed_scenarios out)
   list(APPEND generated ${setups})
   # Objects of their own: a program that has its scenarios from elsewhere does without them.
   set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  target_sources(netsplit_embedded PRIVATE ${generated})
   set(${out} ${generated} PARENT_SCOPE)
 endfunction()
 
@@ -50,6 +55,7 @@ function(netsplit_embed_script_texts out)
     COMMAND ${CMAKE_COMMAND} -D KIND=script_texts -D OUT=${generated} -D "FILES=${files}"
       -P ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake
     DEPENDS ${files} ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake VERBATIM)
+  target_sources(netsplit_embedded PRIVATE ${generated})
   set(${out} ${generated} PARENT_SCOPE)
 endfunction()
 
@@ -68,6 +74,7 @@ function(netsplit_embed_translations out)
   set(generated ${NETSPLIT_GENERATED}/embedded_translations.cpp)
   netsplit_write_translations(translations ${generated})
   set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # as above
+  target_sources(netsplit_embedded PRIVATE ${generated})
   set(${out} ${generated} PARENT_SCOPE)
 endfunction()
 
@@ -122,5 +129,6 @@ function(netsplit_embed_fonts out)
       -P ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake
     DEPENDS ${files} ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake
     COMMENT "Embedding the fonts" VERBATIM)
+  target_sources(netsplit_embedded PRIVATE ${generated})
   set(${out} ${generated} PARENT_SCOPE)
 endfunction()

@@ -34,22 +34,10 @@ function(netsplit_runs_seldom target)
   endif()
 endfunction()
 
-# For code that no inner loop runs. In a native release build, -O3 would mainly lengthen its compilation.
+# For code that no simulation or search spends its time in. In a native release build, -O3 would mainly lengthen its compilation.
 function(netsplit_optimise_lightly target)
   if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT EMSCRIPTEN)
     target_compile_options(${target} PRIVATE -O1)
-    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 96)
-  endif()
-endfunction()
-
-# The core and the window throw nothing. They compile faster without the code for unwinding.
-set(NETSPLIT_QUICK_OPTIONS $<$<OR:$<CONFIG:Debug>,$<BOOL:${EMSCRIPTEN}>>:-fno-exceptions>)
-
-# A source of this target costs as much as `weight` ordinary sources, so a debug build puts fewer of them into a batch.
-function(netsplit_large_sources target weight)
-  if(CMAKE_BUILD_TYPE STREQUAL "Debug")
-    math(EXPR size "(${CMAKE_UNITY_BUILD_BATCH_SIZE} + ${weight} - 1) / ${weight}")
-    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE ${size})
   endif()
 endfunction()
 
@@ -104,5 +92,7 @@ target_compile_options(netsplit_flags INTERFACE
   # g++ 12 warns of copies onto themselves that its own string library makes when optimised.
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict>
   $<$<BOOL:${NETSPLIT_WERROR}>:-Werror>
+  # Our code throws nothing, and compiles faster without the code for unwinding. Only CLI11 and doctest need exceptions.
+  $<$<NOT:$<BOOL:$<TARGET_PROPERTY:NETSPLIT_EXCEPTIONS>>>:-fno-exceptions>
   $<$<AND:$<BOOL:${EMSCRIPTEN}>,$<NOT:$<BOOL:$<TARGET_PROPERTY:NETSPLIT_RTTI>>>>:-fno-rtti>)
 target_compile_definitions(netsplit_flags INTERFACE $<$<CONFIG:Debug>:_GLIBCXX_ASSERTIONS>)

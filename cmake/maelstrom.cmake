@@ -2,7 +2,6 @@
 netsplit_sources(maelstrom_sources core/programs/maelstrom)
 add_library(netsplit_maelstrom STATIC ${maelstrom_sources})
 target_link_libraries(netsplit_maelstrom PUBLIC netsplit_core PRIVATE netsplit_json)
-target_compile_options(netsplit_maelstrom PRIVATE ${NETSPLIT_QUICK_OPTIONS})
 
 set(unsupported cli/process/unsupported)
 if(EMSCRIPTEN OR WIN32)

@@ -17,6 +17,6 @@ add_custom_command(OUTPUT ${NETSPLIT_NPM_TARBALL}
   COMMAND ${CMAKE_COMMAND} -E copy_directory ${NETSPLIT_SITE} ${stage}/site
   COMMAND ${CMAKE_COMMAND} -E copy ${files} $<TARGET_FILE:netsplit> $<TARGET_FILE_DIR:netsplit>/netsplit.wasm ${stage}
   COMMAND ${NPM} pack --loglevel=error --pack-destination ${CMAKE_BINARY_DIR}/packages ${stage}
-  DEPENDS ${files} netsplit site ${NETSPLIT_SITE}/index.html ${NETSPLIT_SITE}/learn/index.html ${NETSPLIT_SITE}/docs/pagefind/pagefind.js
+  DEPENDS ${files} netsplit site ${NETSPLIT_SITE}/service.js ${NETSPLIT_SITE}/learn/index.html ${NETSPLIT_SITE}/docs/pagefind/pagefind.js
   COMMENT "Packing the npm package" VERBATIM)
 add_custom_target(npm_package DEPENDS ${NETSPLIT_NPM_TARBALL})

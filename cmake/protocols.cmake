@@ -13,6 +13,8 @@ function(netsplit_instantiate_protocols out)
 template const netsplit::check::CheckedProtocol&
 netsplit::protocol_entry<netsplit::@name@::Protocol>();
 " @ONLY)
+    file(GLOB parts ${PROJECT_SOURCE_DIR}/core/protocols/${name}/*.h)
+    set_property(SOURCE ${source} PROPERTY NETSPLIT_EDITED_WITH ${header} ${parts})
     list(APPEND sources ${source})
     string(APPEND declarations "namespace netsplit::${name} {\nstruct Protocol;\n}\n")
   endforeach()

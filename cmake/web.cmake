@@ -26,7 +26,7 @@ endfunction()
 # Functions that are alike compress better than one large one that has taken them in.
 set(compressible -sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=45,--traps-never-happen)
 
-# The window. It shares the core with the Worker; the linker drops the searches, which only the Worker runs.
+# The window. It shares the core with the Worker, except for the searches.
 # WebGL2 straight from the canvas: web/page.h says why not GLFW.
 add_executable(netsplit-web ${web_sources} ${imgui_SOURCE}/backends/imgui_impl_opengl3.cpp)
 set_source_files_properties(${imgui_SOURCE}/backends/imgui_impl_opengl3.cpp PROPERTIES
@@ -47,7 +47,7 @@ target_link_options(netsplit-web PRIVATE -sMALLOC=emmalloc -sJS_MATH=1)  # the b
 # and commands that name one.
 add_executable(netsplit-worker web/worker/worker_main.cpp web/interpreter_channel.cpp web/interpreter_calls.cpp)
 set_target_properties(netsplit-worker PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${NETSPLIT_SITE} CXX_EXTENSIONS ON)
-target_link_libraries(netsplit-worker PRIVATE ${remote_scripts})
+target_link_libraries(netsplit-worker PRIVATE ${remote_scripts} netsplit_core)
 target_link_options(netsplit-worker PRIVATE ${page_link_options} -sENVIRONMENT=worker)
 netsplit_wasm_opt(netsplit-worker -O2)
 
@@ -87,12 +87,21 @@ netsplit_write_scenarios(page_scripted ${NETSPLIT_SITE}/scripted.txt)
 netsplit_write_translations(page_translations ${NETSPLIT_SITE}/german.txt)
 list(APPEND copied ${NETSPLIT_SITE}/scenarios.txt ${NETSPLIT_SITE}/scripted.txt ${NETSPLIT_SITE}/german.txt)
 # shell.html becomes index.html, and service.js.in service.js, once everything they name is there.
-add_custom_command(OUTPUT ${NETSPLIT_SITE}/index.html
-  COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D SITE=${NETSPLIT_SITE} -D URL=${site_url}
-    -P ${PROJECT_SOURCE_DIR}/web/index.cmake
+set(write_index ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D SITE=${NETSPLIT_SITE} -D URL=${site_url})
+set(index_script -P ${PROJECT_SOURCE_DIR}/web/index.cmake)
+add_custom_command(OUTPUT ${NETSPLIT_SITE}/service.js BYPRODUCTS ${NETSPLIT_SITE}/index.html
+  COMMAND ${write_index} ${index_script}
   DEPENDS shell.html web/index.cmake web/service.js.in web/german.json netsplit-web netsplit-worker netsplit-interpreter
     ${copied} ${NETSPLIT_SITE}/editor.js VERBATIM)
-add_custom_target(app DEPENDS ${NETSPLIT_SITE}/index.html)  # `./dev run` serves it while the rest is built
+# `./dev run` serves the page after first_screen, and then builds scripts, app and site (web/dev_server.mjs).
+add_custom_target(copied_files DEPENDS ${copied})
+add_custom_target(first_screen COMMAND ${write_index} -D UNFINISHED=ON ${index_script} VERBATIM)
+add_dependencies(first_screen copied_files netsplit-web)
+add_custom_target(editor DEPENDS ${NETSPLIT_SITE}/editor.js)
+add_custom_target(scripts)
+add_dependencies(scripts editor netsplit-interpreter)
+add_custom_target(app DEPENDS ${NETSPLIT_SITE}/service.js)
+add_dependencies(app copied_files editor)
 # The lessons as static pages and the still pictures, written by another program under Node. Linking with -O1 skips wasm-opt.
 add_executable(netsplit-learn-pages web/tool/learn_main.cpp)
 target_link_libraries(netsplit-learn-pages PRIVATE netsplit_learn netsplit_script)

@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
+#include "ui/diagrams/run_picture.h"
 #include "ui/panels/panels.h"
-#include "ui/run_picture.h"
 #include "ui/workspace/lesson_player.h"
 
 namespace netsplit::ui {

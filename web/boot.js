@@ -56,6 +56,7 @@ var Module = {};
   // The bytes of a file of this build; `progress` is told how many there are so far.
   netsplit.load = async function (name, progress) {
     const response = await fetch(name + version, { credentials: 'same-origin' });
+    if (response.headers.has('Netsplit-Building')) throw Object.assign(new Error(), { is_being_built: true });  // by ./dev run
     if (!response.ok) throw new Error(words('the server responded with {}', response.status));
     if (!progress || !response.body) return response.arrayBuffer();
     const chunks = [];

@@ -35,7 +35,9 @@
   });
 
   /** @param {Error} error */
-  const not_loaded = (error) => netsplit.words('The JavaScript interpreter could not be loaded: {}.', error.message);
+  const not_loaded = (error) => 'is_being_built' in error
+    ? netsplit.words('The JavaScript interpreter is still being built. Try again in a minute.')
+    : netsplit.words('The JavaScript interpreter could not be loaded: {}.', error.message);
 
   // A run waits for it. A page that was opened for that run shows no other meanwhile, and keeps none in its place.
   netsplit.fetch_interpreter = async function () {

@@ -47,6 +47,7 @@
     try {
       compiled = await load_program();
     } catch (error) {
+      if (error.is_being_built) return fail(netsplit.words('The searches are still being built. Try again in a minute or two.'));
       return fail(netsplit.words('The program could not be loaded: {}.', error.message || netsplit.words('the connection was lost')));
     }
     worker.postMessage({

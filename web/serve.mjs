@@ -1,15 +1,9 @@
 // A static file server for one folder, for `./dev run` and the page's tests. It answers with the types a browser
 // insists on, and forbids caching, so that a rebuilt page is never a mixture of old and new.
-//
-//   node web/serve.mjs FOLDER [PORT [OPENER]]
-//
-// On 127.0.0.1; port 0 takes a free one. Prints the address, then runs OPENER (such as xdg-open) with it.
 
-import { spawn } from 'node:child_process';
 import { createReadStream, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, normalize, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 const types = {
   '.html': 'text/html; charset=utf-8',
@@ -35,8 +29,9 @@ function stat_of(path) {
 }
 
 // Resolves to { url, close } once it listens. `prefix` is the path the folder stands under, "/" or "/some/dir/".
+// It listens on 127.0.0.1, and port 0 takes a free one. `is_being_built(name, exists)` says which files are not ready yet.
 // Errors: rejects with the system's error, such as EADDRINUSE.
-export function serve(folder, port = 0, prefix = '/') {
+export function serve(folder, port = 0, prefix = '/', is_being_built = (_name = '', _exists = false) => false) {
   const root = resolve(folder);
   const server = createServer((request, response) => {
     const refuse = (status) => response.writeHead(status).end();
@@ -59,6 +54,10 @@ export function serve(folder, port = 0, prefix = '/') {
       file = join(file, 'index.html');
       stat = stat_of(file);
     }
+    if (is_being_built(path.slice(prefix.length), Boolean(stat?.isFile()))) {
+      const headers = { 'Content-Type': types['.txt'], 'Cache-Control': 'no-store', 'Netsplit-Building': 'yes', Refresh: 5 };
+      return response.writeHead(503, headers).end('This part of Netsplit is still being built. The page will reload by itself.');
+    }
     if (!stat?.isFile()) return refuse(404);
     response.writeHead(200, {
       'Content-Type': types[extname(file)] ?? 'application/octet-stream',
@@ -78,16 +77,4 @@ export function serve(folder, port = 0, prefix = '/') {
       resolve({ url: `http://127.0.0.1:${server.address().port}${prefix}`, close });
     });
   });
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [folder, port, opener] = process.argv.slice(2);
-  try {
-    const { url } = await serve(folder, Number(port ?? 8080));
-    console.log(url);
-    if (opener) spawn(opener, [url], { stdio: 'ignore' }).on('error', () => {});
-  } catch (error) {
-    console.error(error.code === 'EADDRINUSE' ? `Port ${port} is in use: choose another.` : error.message);
-    process.exit(1);
-  }
 }

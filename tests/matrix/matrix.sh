@@ -46,7 +46,7 @@ check_dev_run() {
     sleep 1
   done
   curl --fail --silent --show-error --noproxy '*' --fail-early --retry 300 --retry-delay 2 --retry-all-errors \
-    "$url"{,netsplit.wasm,learn/,docs/pagefind/pagefind.js} >/dev/null || status=$?
+    "$url"{,netsplit.wasm,netsplit-worker.wasm,learn/,docs/pagefind/pagefind.js} >/dev/null || status=$?
   kill "$server"
   return "$status"
 }
@@ -74,8 +74,8 @@ matrix_macos() {
   need bench
   use_toolchain zig zig=0.13
   cmake -S . -B $folder -G Ninja --toolchain tests/matrix/macos_toolchain.cmake -D CMAKE_BUILD_TYPE=None --log-level=NOTICE
-  # The programs of single test files would compile those files a second time. Dear ImGui's own GLFW code needs Cocoa.
-  objects=$(ninja -C $folder -t targets all | sed -n '/_test\.dir\//d; /imgui_glfw\.dir\//d; s/\.o: .*/.o/p')
+  # doctests-selected would compile its files a second time. Dear ImGui's own GLFW code needs Cocoa.
+  objects=$(ninja -C $folder -t targets all | sed -n '/doctests-selected\.dir\//d; /imgui_glfw\.dir\//d; s/\.o: .*/.o/p')
   # shellcheck disable=SC2086  # one word for each object
   cmake --build $folder --target netsplit $objects -- -k 0
   [[ $(od -An -N8 -tx4 $folder/netsplit) == ' feedfacf 0100000c' ]] || die "$folder/netsplit is not a Mach-O program for arm64."
@@ -156,6 +156,7 @@ matrix_sanitizers() {
   need sanitize
   NETSPLIT_REPETITIONS=1 build asan
   run_ctest asan
+  NETSPLIT_WALKS=10 run_ctest asan -R '^ui/random_controls_test$'
 }
 
 matrix_packages() {

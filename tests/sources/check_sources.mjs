@@ -74,7 +74,8 @@ const candidates = [...reached_by(changed, builds)].filter(is_checkable);
 const files = all ? candidates : candidates.slice(0, Math.min(changed.filter(is_checkable).length + unchanged_files_max, files_max));
 const targets = builds.flatMap((build) => build.targets)
   .filter((target, index, list) => !list.slice(0, index).some((earlier) => includes_all(earlier.sources, target.sources)))
-  .filter(({ sources }) => sources.length > 1 && (all || sources.some((source) => changed.includes(source))));
+  .filter(({ batch_count }) => batch_count > 1)  // the build itself checks a target that is one batch
+  .filter(({ sources }) => all || sources.some((source) => changed.includes(source)));
 
 const jobs = [
   ...targets.map((target) => ({ ...target, failure: `the sources of ${target.name} do not compile as one batch` })),

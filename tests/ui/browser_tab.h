@@ -5,6 +5,7 @@
 
 #include <memory>
 #include <string>
+#include <utility>
 
 #include "core/script/embedded_texts.h"
 #include "core/script/engine/script_protocols.h"
@@ -22,8 +23,9 @@ inline bool has_trial(nlohmann::json story) {
 // A browser tab: the window, its history, its storage, and an editor that hands over templates.
 class BrowserTab {
  public:
-  BrowserTab(float width, float height, const std::string& address = "#/", bool is_figure = false)
-      : width_(width), height_(height), is_figure_(is_figure) {
+  BrowserTab(float width, float height, const std::string& address = "#/", bool is_figure = false,
+             std::shared_ptr<Jobs> jobs = std::make_shared<JobsAtOnce>())
+      : width_(width), height_(height), is_figure_(is_figure), jobs_(std::move(jobs)) {
     script::run_scripts();
     load(address);
   }
@@ -59,7 +61,7 @@ class BrowserTab {
     window_ = std::make_unique<Harness>(width_, height_, [this](Host& host) {
       host.kept = storage_;
       host.keep = [this](const std::string& text) { storage_ = text; };
-      host.jobs = std::make_shared<JobsAtOnce>();
+      host.jobs = jobs_;
       host.edit_code = [this](const std::string& what) { editor_request_ = what; };
     });
     history_ = std::make_unique<AddressHistory>(workspace());
@@ -109,6 +111,7 @@ class BrowserTab {
   float width_;
   float height_;
   bool is_figure_;
+  std::shared_ptr<Jobs> jobs_;
   std::string storage_;
   std::string editor_request_;
   std::unique_ptr<Harness> window_;

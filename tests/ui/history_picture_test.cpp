@@ -12,7 +12,7 @@
 
 #include "core/base/rng.h"
 #include "core/history/linearizability/history_from_file.h"
-#include "ui/run_picture.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/toolkit/surface.h"
 
 namespace netsplit::test::history_picture_test {

@@ -11,7 +11,7 @@
 #include "core/scenario/registry.h"
 #include "ui/diagrams/network/drawing.h"
 #include "ui/diagrams/network/layout.h"
-#include "ui/run_picture.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/toolkit/cells.h"
 #include "ui/workspace/workspace.h"
 

@@ -7,7 +7,7 @@
 #include "core/report/picture/picture.h"
 #include "core/scenario/registry.h"
 #include "tests/ui/harness.h"
-#include "ui/run_picture.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::picture::picture_test {

@@ -13,8 +13,8 @@
 #include "core/run/generator_switch.h"
 #include "core/scenario/playgrounds/remedy.h"
 #include "core/scenario/playgrounds/remedy_trial.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/diagrams/views/stage.h"
-#include "ui/run_picture.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 

@@ -6,7 +6,7 @@
 #include "core/scenario/registry.h"
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
-#include "ui/run_picture.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::reader_views_test {

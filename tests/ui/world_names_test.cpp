@@ -7,7 +7,7 @@
 
 #include "core/report/picture/lettering.h"
 #include "harness.h"
-#include "ui/run_picture.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/toolkit/draw.h"
 
 namespace netsplit::ui::world_names_test {

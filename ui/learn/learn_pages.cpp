@@ -7,9 +7,9 @@
 #include "core/library/course.h"
 #include "core/library/glossary.h"
 #include "core/library/topics.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/learn/article.h"
 #include "ui/learn/html.h"
-#include "ui/run_picture.h"
 
 namespace netsplit::ui {
 namespace {

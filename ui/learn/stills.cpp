@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "ui/app.h"
-#include "ui/run_picture.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/screen_picture.h"
 #include "ui/screens/playground/playground_screen.h"
 #include "ui/screens/playground/story_figure.h"

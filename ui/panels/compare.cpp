@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/base/error_text.h"
 #include "core/base/names.h"
 #include "core/library/library.h"
 #include "core/library/share_link.h"
@@ -15,11 +14,10 @@
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/compared_runs.h"
 
 namespace netsplit::ui {
 namespace {
-
-bool is_assignment(std::string_view what) { return what.find('=') != std::string_view::npos; }
 
 std::string name_of(const Setup& first, std::string_view what) {
   if (is_assignment(what)) {
@@ -138,46 +136,6 @@ std::vector<std::size_t> signed_rows(const ComparedShown& shown, std::size_t run
 ImU32 ink_of_tone(Tone tone) {
   const Palette& p = palette();
   return tone == Tone::good ? p.green : tone == Tone::bad ? p.vermilion : p.text;
-}
-
-Status Workspace::compare_with(std::string_view what) {
-  if (what.empty()) {
-    if (!compared.empty()) return compare_with("off");
-    if (scenario.compare.empty())
-      return Error{
-          phrase("This experiment has no suggested comparison. Choose a parameter to change.")};
-    what = scenario.compare;
-  }
-  if (what == "off") {
-    compared.clear();
-    compared_shown = {};
-    pane = 0;
-    changed();
-    return Done{};
-  }
-  const auto listed = std::find(compared.begin(), compared.end(), what);
-  if (listed != compared.end()) {
-    compared.erase(listed);
-    pane = 0;
-    changed();
-    return Done{};
-  }
-  if (is_assignment(what)) {
-    const Result<Setup> varied = with_parameters(timeline->setup(), what);
-    if (!varied) return varied.failure();
-  } else if (awaits_script(what)) {
-    host.after_scripts("compare", what);
-    return Done{};
-  } else if (find_scenario(what) == nullptr) {
-    std::vector<std::string> known;
-    for (const Scenario& each : netsplit::catalogue()) known.push_back(each.id);
-    return Error{unknown_name(phrase("scenario"), what, known)};
-  }
-  if (compared.size() == compared_runs_max)
-    return Error{phrase("You can compare at most four runs. Remove one first.")};
-  compared.emplace_back(what);
-  changed();
-  return Done{};
 }
 
 void Compare::make(Workspace& workspace) {

@@ -1,7 +1,7 @@
 // Where the window shows the data views: beside the network, or else in a column or a phone's
 // sheet. Also the buttons that add and remove the reader's own plots.
+#include "ui/diagrams/playground_picture.h"
 #include "ui/panels/panels.h"
-#include "ui/panels/playground_picture.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {

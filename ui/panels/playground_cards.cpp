@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/library/library.h"
-#include "ui/panels/playground_picture.h"
+#include "ui/diagrams/playground_picture.h"
 #include "ui/text/translation.h"
 
 namespace netsplit::ui {

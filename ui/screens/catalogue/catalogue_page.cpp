@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "ui/panels/playground_picture.h"
+#include "ui/diagrams/playground_picture.h"
 #include "ui/text/translation.h"
 
 namespace netsplit::ui {

@@ -9,9 +9,9 @@
 
 #include "core/base/names.h"
 #include "core/report/compare.h"
+#include "ui/diagrams/playground_picture.h"
 #include "ui/diagrams/views/step_views.h"
 #include "ui/panels/panels.h"
-#include "ui/panels/playground_picture.h"
 #include "ui/screens/lesson/lesson_frame.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

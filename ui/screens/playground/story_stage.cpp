@@ -7,8 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "ui/diagrams/playground_picture.h"
 #include "ui/panels/figure_frame.h"
-#include "ui/panels/playground_picture.h"
 #include "ui/screens/playground/event_pair.h"
 #include "ui/screens/playground/story_status.h"
 #include "ui/text/strings.h"

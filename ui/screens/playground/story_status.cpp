@@ -7,8 +7,8 @@
 
 #include "core/base/names.h"
 #include "core/run/generator_switch.h"
+#include "ui/diagrams/playground_picture.h"
 #include "ui/panels/panels.h"
-#include "ui/panels/playground_picture.h"
 #include "ui/screens/playground/event_pair.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

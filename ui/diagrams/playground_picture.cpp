@@ -1,4 +1,4 @@
-#include "ui/panels/playground_picture.h"
+#include "ui/diagrams/playground_picture.h"
 
 #include <algorithm>
 #include <map>

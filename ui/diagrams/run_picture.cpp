@@ -1,4 +1,4 @@
-#include "ui/run_picture.h"
+#include "ui/diagrams/run_picture.h"
 
 #include <algorithm>
 #include <array>
@@ -10,11 +10,11 @@
 #include "core/report/explanation_text.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/diagrams/network/drawing.h"
+#include "ui/diagrams/playground_picture.h"
 #include "ui/diagrams/sequence/sequence_captions.h"
 #include "ui/diagrams/sequence/sequence_drawing.h"
 #include "ui/diagrams/space_time/drawing.h"
 #include "ui/diagrams/views/stage.h"
-#include "ui/panels/playground_picture.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
