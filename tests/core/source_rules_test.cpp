@@ -170,6 +170,7 @@ void for_each_include(const std::string& prefix, Visit visit) {
   for (const Source& source : sources()) {
     if (!source.path.starts_with(prefix)) continue;
     for (std::size_t i = 0; i < source.code.size(); ++i) {
+      if (!source.code[i].starts_with("#include")) continue;
       std::smatch match;
       if (std::regex_search(source.code[i], match, include_pattern)) {
         visit(source, i, match[2].str(), match[1].str() == "\"");
@@ -380,6 +381,7 @@ TEST_CASE("sources: nothing in core differs from machine to machine") {
 
 TEST_CASE("sources: what is hashed or written has a fixed width") {
   const std::regex fields("\\bFIELDS\\(");
+  const std::regex opening("\\bstruct \\w+ \\{");
   const std::regex loose(
       "^\\s*(std::)?(size_t|ptrdiff_t|wchar_t|int|unsigned|short)\\s+\\w+\\s*(=[^;]*)?;");
   for (const Source& source : sources()) {
@@ -387,7 +389,7 @@ TEST_CASE("sources: what is hashed or written has a fixed width") {
     // From a struct's opening line to the FIELDS that closes it.
     std::size_t opened = 0;
     for (std::size_t i = 0; i < source.code.size(); ++i) {
-      if (std::regex_search(source.code[i], std::regex("\\bstruct \\w+ \\{"))) opened = i;
+      if (std::regex_search(source.code[i], opening)) opened = i;
       if (!std::regex_search(source.code[i], fields)) continue;
       for (std::size_t at = opened; at < i; ++at) {
         if (source.code[at].starts_with("    ")) continue;  // inside a function
