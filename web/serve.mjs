@@ -31,7 +31,8 @@ function stat_of(path) {
 // Resolves to { url, close } once it listens. `prefix` is the path the folder stands under, "/" or "/some/dir/".
 // It listens on 127.0.0.1, and port 0 takes a free one. `is_being_built(name, exists)` says which files are not ready yet.
 // Errors: rejects with the system's error, such as EADDRINUSE.
-export function serve(folder, port = 0, prefix = '/', is_being_built = (_name = '', _exists = false) => false) {
+/** @param {(name: string, exists: boolean) => boolean} is_being_built */
+export function serve(folder, port = 0, prefix = '/', is_being_built = () => false) {
   const root = resolve(folder);
   const server = createServer((request, response) => {
     const refuse = (status) => response.writeHead(status).end();
