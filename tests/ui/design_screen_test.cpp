@@ -183,6 +183,33 @@ export const always = {
   CHECK_FALSE(designer.marks("fault", line_of(source, "app.Add")));
 }
 
+TEST_CASE("design: a finding also marks the racing read of a store that the user has written") {
+  Designer designer;
+  const std::string source = R"(import { Client, design } from "netsplit/parts";
+export class Store {
+  n = 0;
+  Get() { return this.n; }
+  Put(ctx, from, { n }) { this.n = n; }
+}
+export class App {
+  async Add(ctx) {
+    const n = await ctx.parts.store.Get({});
+    await ctx.parts.store.Put({ n: n + 1 });
+  }
+}
+export const scenario = design({ app: App, store: Store,
+  user: Client.with({ calls: 2, every: "1ms", call: ({ app }) => app.Add({}) }) });
+export const always = {
+  counted({ parts: { store, user } }) {
+    if (store.n < user.confirmed.length) return "Lost.";
+  },
+};
+)";
+  designer.types(source);
+  designer.clicks("check");
+  CHECK(designer.marks("fault", line_of(source, "store.Get")));
+}
+
 TEST_CASE("design: a sampled pass offers a longer search") {
   Designer designer;
   designer.types(R"(import { Client, design } from "netsplit/parts";

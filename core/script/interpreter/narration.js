@@ -116,8 +116,9 @@
     const transaction = is_statement ? literal(fields.tx) : "";
     if (is_statement) delete fields.tx;
     const kind = call > 0 ? kinds.request : kinds.one_way;
-    const is_read = "connect" in role && Boolean(role.reductions?.reads?.includes(name));
-    return [kind, call, arguments_of(role, name, fields), transaction, is_read];
+    // A user's own store cannot declare its reads, so the names of the built-in ones count.
+    const reads = role.reductions?.reads ?? ["Get", "Select"];
+    return [kind, call, arguments_of(role, name, fields), transaction, reads.includes(name)];
   };
 
   return { part_changes, message };
