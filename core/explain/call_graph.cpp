@@ -165,7 +165,8 @@ class CallGraphBuilder {
   void add_send(const Event& send, std::size_t sender) {
     NarratedMessage message = script_.narrate_message(send);
     message.text = printable(message.text);
-    if (message.kind >= NarratedMessage::Kind::result) {
+    using Kind = NarratedMessage::Kind;
+    if (message.kind == Kind::result || message.kind == Kind::failure) {
       const CallKey call{send.peer, send.node, message.call};
       const auto asked = unanswered_.lower_bound(call);
       if (asked == unanswered_.end() || asked->first != call) return;

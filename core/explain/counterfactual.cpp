@@ -73,8 +73,9 @@ bool Counterfactuals::needs_all_faults(std::size_t count) const {
 }
 
 bool Counterfactuals::persists() const {
-  return violated_.kind == PropertyKind::finally &&
-         outcome_of(run_.setup().script) <= Outcome::other_violation;
+  if (violated_.kind != PropertyKind::finally) return false;
+  const Outcome outcome = outcome_of(run_.setup().script);
+  return outcome == Outcome::same_violation || outcome == Outcome::other_violation;
 }
 
 std::unique_ptr<Session> Counterfactuals::with_fewer_requests() const {

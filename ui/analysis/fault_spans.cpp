@@ -81,7 +81,9 @@ std::string fault_span_label(const Session& session, const FaultSpan& span) {
   const std::array names{t("pause"), t("crash"), t("partition"), t("link cut"),
                          t("network changed")};
   const std::string name(names[static_cast<std::size_t>(span.kind)]);
-  const bool names_node = span.kind <= FaultSpan::Kind::crash && span.nodes.size() == 1;
+  const bool is_of_node =
+      span.kind == FaultSpan::Kind::pause || span.kind == FaultSpan::Kind::crash;
+  const bool names_node = is_of_node && span.nodes.size() == 1;
   return names_node ? session.node_name(span.nodes[0]) + " " + name : name;
 }
 

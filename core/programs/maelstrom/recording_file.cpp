@@ -17,6 +17,35 @@ constexpr std::size_t recorded_clients_max = 700;
 
 using Kind = Entry::Kind;
 
+// What an entry's `index` counts.
+enum class Subject : std::uint8_t { node, message, operation, fault, log };
+
+Subject subject_of_entry(Kind kind) {
+  switch (kind) {
+    case Kind::start:
+    case Kind::wake:
+    case Kind::pause:
+    case Kind::resume:
+    case Kind::crash:
+    case Kind::restart:
+      return Subject::node;
+    case Kind::send:
+    case Kind::duplicate:
+    case Kind::deliver:
+    case Kind::lose:
+      return Subject::message;
+    case Kind::invoke:
+    case Kind::complete:
+      return Subject::operation;
+    case Kind::begin_fault:
+    case Kind::end_fault:
+      return Subject::fault;
+    case Kind::log:
+      break;
+  }
+  return Subject::log;
+}
+
 Value index_value(std::size_t index) { return integer(static_cast<std::int64_t>(index)); }
 
 // A point on a circle around the middle of the network. The angle is in degrees, clockwise from
@@ -100,9 +129,11 @@ RecordingWriter::RecordingWriter(const Journal& journal, const Results& results,
 }
 
 bool RecordingWriter::is_witness(const Entry& entry) const {
-  if (anomaly_ == nullptr || entry.kind < Kind::send || entry.kind > Kind::complete) return false;
+  const Subject subject = subject_of_entry(entry.kind);
+  if (anomaly_ == nullptr || (subject != Subject::message && subject != Subject::operation))
+    return false;
   const std::vector<std::size_t>& all =
-      entry.kind >= Kind::invoke ? anomaly_->operations : anomaly_->messages;
+      subject == Subject::operation ? anomaly_->operations : anomaly_->messages;
   const auto end = all.begin() + std::min<std::ptrdiff_t>(std::ssize(all), 50);
   return std::find(all.begin(), end, entry.index) != end;
 }
@@ -125,18 +156,19 @@ Value RecordingWriter::lane_of(std::size_t endpoint) {
 void RecordingWriter::write_entry(const Entry& entry, bool is_in_range) {
   const std::int64_t count_before = event_count_;
   const std::size_t active_before = std::exchange(active_node_, SIZE_MAX);
-  if (entry.kind <= Kind::restart) {
+  const Subject subject = subject_of_entry(entry.kind);
+  if (subject == Subject::node) {
     if (entry.kind == Kind::wake && !is_in_range) return;
     write(std::string(enumerator_name_of(entry.kind)).c_str(), {lane_of(entry.index)});
     active_node_ = entry.index;
   } else if (entry.kind == Kind::send) {
     if (is_in_range) write_send(entry.index);
-  } else if (entry.kind <= Kind::lose) {
+  } else if (subject == Subject::message) {
     write_fate(entry);
-  } else if (entry.kind <= Kind::complete) {
+  } else if (subject == Subject::operation) {
     if (entry.kind == Kind::invoke && is_in_range) operations_.insert(entry.index);
     if (operations_.contains(entry.index)) write_operation(entry);
-  } else if (entry.kind != Kind::log) {
+  } else if (subject == Subject::fault) {
     write_fault(journal_.plan.faults[entry.index], entry.kind == Kind::begin_fault);
   } else if (const NodeLog& log = journal_.logs[entry.index];
              log.node == active_before && is_in_range) {

@@ -1,6 +1,7 @@
 #include "core/script/engine/call_renaming.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "core/base/call_fields.h"
@@ -137,7 +138,11 @@ bool CallNumbers::rename(std::string_view packed, std::optional<NodeId> receiver
 
 bool CallNumbers::rename(Observation& observation, const CallNumbers& other) const {
   using Kind = Observation::Kind;
-  if (observation.kind > Kind::call_timed_out) return true;
+  constexpr std::array of_calls{Kind::call_sent,      Kind::request_handled,
+                                Kind::response_sent,  Kind::late_response,
+                                Kind::call_succeeded, Kind::call_refused,
+                                Kind::call_timed_out, Kind::default_timeout_used};
+  if (std::find(of_calls.begin(), of_calls.end(), observation.kind) == of_calls.end()) return true;
   const bool is_own =
       observation.kind != Kind::request_handled && observation.kind != Kind::response_sent;
   const auto number = counterpart({is_own, observation.peer, observation.number}, other);

@@ -119,8 +119,9 @@ void RunProbe::observe(NodeId node, const Observation& observation) {
     just_sent->timeout_us = std::min(just_sent->timeout_us, observation.value);
   } else if (kind == Observed::request_handled || kind == Observed::response_sent) {
     follow({observation.peer, node, observation.number}, kind);
-  } else if (kind == Observed::default_timeout_used ||
-             (kind >= Observed::late_response && kind <= Observed::call_timed_out)) {
+  } else if (kind == Observed::default_timeout_used || kind == Observed::late_response ||
+             kind == Observed::call_succeeded || kind == Observed::call_refused ||
+             kind == Observed::call_timed_out) {
     follow({node, observation.peer, observation.number}, kind);
   }
 }

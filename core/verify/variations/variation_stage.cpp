@@ -87,8 +87,10 @@ void VariationStage::add_assumptions(const Exercised& exercised) {
 // may still show that violation with fewer faults.
 std::vector<std::string> VariationStage::open_properties(const VariationSearch& search) const {
   std::vector<std::string> names;
+  const Variation::Kind kind = search.result.kind;
   const bool has_only_own_runs =
-      counts_as_written(search) && search.result.kind <= Variation::Kind::long_wait;
+      counts_as_written(search) &&
+      (kind == Variation::Kind::start_time || kind == Variation::Kind::long_wait);
   if (!has_only_own_runs &&
       (search.result.violated || report_.verdict() == RunVerdict::not_as_expected))
     return names;

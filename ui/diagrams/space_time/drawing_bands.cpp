@@ -15,7 +15,8 @@ void SpaceTimeDrawing::draw_fault_bands(const Scene& scene, bool of_nodes) {
   const double known = std::max(known_at(scene), cursor_at(scene));
   float covered_x = plot_.x;
   for (const FaultSpan& span : scene.views.faults()) {
-    const bool is_of_node = span.kind <= FaultSpan::Kind::crash;
+    const bool is_of_node =
+        span.kind == FaultSpan::Kind::pause || span.kind == FaultSpan::Kind::crash;
     if (is_of_node && !of_nodes) continue;
     const float left = std::max(plot_.x, x_of(static_cast<double>(span.from_us)));
     const float right =

@@ -283,10 +283,13 @@ class ChallengeText {
 
   void add_faults() {
     constexpr std::size_t listed_max = 6;
+    constexpr std::array faults{EventKind::lost,    EventKind::pause,   EventKind::resume,
+                                EventKind::crash,   EventKind::restart, EventKind::join,
+                                EventKind::leave,   EventKind::clock,   EventKind::network,
+                                EventKind::tampered};
     const Trace& trace = workspace_.timeline->trace();
     for (EventIndex i = trace.first(); i < trace.size() && page_.moves.size() < listed_max; ++i) {
-      const EventKind kind = trace[i].kind;
-      if (kind == EventKind::lost || (kind >= EventKind::pause && kind <= EventKind::tampered))
+      if (std::find(faults.begin(), faults.end(), trace[i].kind) != faults.end())
         page_.moves.push_back(clock_text(trace[i].at_us, 2) + "  " + sentence(trace[i]));
     }
   }
