@@ -44,11 +44,13 @@ console.log(url);
 if (opener) spawn(opener, [url], { stdio: 'ignore' }).on('error', () => {});
 
 const jobs = process.env.CMAKE_BUILD_PARALLEL_LEVEL;
+let outcome = 'Everything is built.';
 for (; stages.length > 0; stages.shift()) {
-  const { target, what } = stages[0];
+  const { target, what, articles } = stages[0];
   console.log(`Building ${what}.`);
   ninja = spawn('ninja', ['-C', folder, '--quiet', ...jobs ? ['-j', jobs] : [], target], { stdio: 'inherit' });
   const [status] = await once(ninja, 'exit');
-  if (status !== 0) fail(`The build of ${what} has failed.`);
+  if (status !== 0 && !articles) fail(`The build of ${what} has failed.`);
+  if (status !== 0) outcome = `The build of ${what} has failed. The web app is still served.`;
 }
-console.log('Everything is built.');
+console.log(outcome);

@@ -59,7 +59,15 @@ test('the page says what is still being built, and uses it later without a reloa
   assert.equal((await fetch(`${url}docs/later.html`)).status, 404);
 });
 
-test('a stage that fails ends the server', { timeout: 300_000 }, async (context) => {
+test('the web app is still served if its articles fail to build', { timeout: 300_000 }, async (context) => {
+  const { url, end_stage } = await start_server(context);
+  await end_stage('scripts');
+  await end_stage('app');
+  assert.match(await end_stage('rest', 1), /has failed/);
+  assert.equal((await fetch(url)).status, 200);
+});
+
+test('a program that fails to build ends the server', { timeout: 300_000 }, async (context) => {
   const { server, end_stage } = await start_server(context);
   const exit = once(server, 'exit');
   await end_stage('scripts', 1);
