@@ -198,13 +198,6 @@ export class At {
     await this.page.keyboard.type(text);
   }
 
-  async drag(from, to) {
-    await this.page.mouse.move(from.x, from.y);
-    await this.page.mouse.down();
-    await this.page.mouse.move(to.x, to.y, { steps: 8 });
-    await this.page.mouse.up();
-  }
-
   colours() { return colour_count(this.page); }
 }
 

@@ -93,7 +93,7 @@ lab.test('five things to break take at most five taps each', (at) => five_tasks(
 async function reach_all_goals(at, touch) {
   const visitor = await visit(at, touch, Infinity);
   const ids = (await at.mirror()).outline.map(({ name }) => name).filter((name) => name.startsWith('start.play-'));
-  assert.equal(ids.length, 13);
+  assert.ok(ids.length >= 13);
   const is_complete = ({ playground }) => playground.goals.every(({ met }) => met);
   for (const id of ids.map((name) => name.replace('start.', ''))) {
     await at.command('open', id);

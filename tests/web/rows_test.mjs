@@ -176,6 +176,6 @@ for (const [name, screen] of Object.entries(screens)) {
       }
       assert.equal((await at.mirror()).theme, colorScheme);
     }, { ...screen, colorScheme, permissions: ['clipboard-read', 'clipboard-write'],
-      repeats: name !== 'phone' || colorScheme !== 'dark' });  // works_test.mjs covers the mouse
+      repeats: name !== 'phone' || colorScheme !== 'dark' });  // tests/ui has these gestures with a mouse
   }
 }
