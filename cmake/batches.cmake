@@ -18,8 +18,10 @@ else()
   set(size 24)
 endif()
 # The first size stays in the cache, because another size would recompile everything.
-set(NETSPLIT_BATCH_SIZE ${size} CACHE STRING "The number of ordinary sources in one batch of the unity build")
-set(CMAKE_UNITY_BUILD_BATCH_SIZE ${NETSPLIT_BATCH_SIZE})
+set(NETSPLIT_DEFAULT_BATCH_SIZE ${size} CACHE STRING "The number of ordinary sources in one batch of the unity build")
+if(NOT CMAKE_UNITY_BUILD_BATCH_SIZE GREATER 0)
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE ${NETSPLIT_DEFAULT_BATCH_SIZE})
+endif()
 
 # A source of this target costs as much as `weight` ordinary sources, so fewer of them fit into a batch.
 function(netsplit_large_sources target weight)
