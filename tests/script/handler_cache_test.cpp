@@ -92,6 +92,10 @@ TEST_CASE("handler cache: choices, operations and renamed calls replay exactly")
   compare_runs("");
 }
 
+TEST_CASE("handler cache: the use of the default timeout is reported for the renamed call") {
+  compare_runs("await ctx.call(ctx.self, 'Ask', {}).catch(() => {});");
+}
+
 TEST_CASE("handler cache: the numbers of calls are not renamed if the script can see them") {
   compare_runs("ctx.call(ctx.self, 'Plain', {}, { timeout: '9ms', onTimeout: 'gaveUp' });");
   compare_runs(
