@@ -183,18 +183,26 @@ export const always = {
   CHECK_FALSE(designer.marks("fault", line_of(source, "app.Add")));
 }
 
-TEST_CASE("design: a finding also marks the racing read of a store that the user has written") {
+TEST_CASE("design: a finding also marks the racing read of a part that the user has written") {
   Designer designer;
-  const std::string source = R"(import { Client, design } from "netsplit/parts";
-export class Store {
+  const std::string source = R"(import { Client, Part, design, requester } from "netsplit/parts";
+export class Store extends Part {
   n = 0;
+  static connect(link) {
+    const request = requester(link);
+    return {
+      get: () => request("Get", {}),
+      put: (n) => request("Put", { n }),
+    };
+  }
+  static signatures = { Get: () => ["n"], Put: ({ n }) => ["n", n] };
   Get() { return this.n; }
   Put(ctx, from, { n }) { this.n = n; }
 }
 export class App {
   async Add(ctx) {
-    const n = await ctx.parts.store.Get({});
-    await ctx.parts.store.Put({ n: n + 1 });
+    const n = await ctx.parts.store.get();
+    await ctx.parts.store.put(n + 1);
   }
 }
 export const scenario = design({ app: App, store: Store,
@@ -207,7 +215,7 @@ export const always = {
 )";
   designer.types(source);
   designer.clicks("check");
-  CHECK(designer.marks("fault", line_of(source, "store.Get")));
+  CHECK(designer.marks("fault", line_of(source, "get: ()")));
 }
 
 TEST_CASE("design: a sampled pass offers a longer search") {

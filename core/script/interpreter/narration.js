@@ -116,7 +116,7 @@
     const transaction = is_statement ? literal(fields.tx) : "";
     if (is_statement) delete fields.tx;
     const kind = call > 0 ? kinds.request : kinds.one_way;
-    // A user's own store cannot declare its reads, so the names of the built-in ones count.
+    // A user's own part cannot declare its reads, so the names of the built-in ones count.
     const reads = role.reductions?.reads ?? ["Get", "Select"];
     return [kind, call, arguments_of(role, name, fields), transaction, reads.includes(name)];
   };
