@@ -15,8 +15,11 @@
   function once(load) {
     /** @type {Promise<void> | undefined} */
     let loading;
-    return () => loading ??= load().catch((error) => {
+    let has_failed = false;
+    const withdraw_notice = () => { if (has_failed) netsplit.say(''); };
+    return () => loading ??= load().then(withdraw_notice, (error) => {
       loading = undefined;
+      has_failed = true;
       throw error;
     });
   }

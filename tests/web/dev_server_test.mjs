@@ -22,7 +22,10 @@ async function start_server(context) {
     rmSync(folder, { recursive: true });
   });
   const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
-  const next_line = async () => (await lines.next()).value;
+  const next_line = async () => {
+    const { value } = await lines.next();
+    return /^(FAILED|until|ninja)/.test(value) ? next_line() : value;  // ninja's report of a failure
+  };
   const url = await next_line();
   assert.match(await next_line(), /^Building the JavaScript interpreter/);
   const end_stage = (target, status = 0) => {
@@ -44,7 +47,7 @@ test('the page says what is still being built, and uses it later without a reloa
   };
 
   await at.command('code', 'checkout');
-  await at.shows(({ toast }) => /interpreter is still being built/.test(toast), 'the editor cannot open yet');
+  await at.page.locator('#notice', { hasText: 'interpreter is still being built' }).waitFor();
   await at.command('open', 'lock-gc-pause');
   assert.match(await end_stage('scripts'), /^Building the searches/);
   assert.match((await verify()).error, /searches are still being built/);
@@ -53,6 +56,7 @@ test('the page says what is still being built, and uses it later without a reloa
   assert.match((await verify()).headline, /violated/);
   await at.command('code', 'checkout');
   await at.page.locator('.cm-content').waitFor();
+  assert.equal(await at.page.locator('#notice').isVisible(), false);
 
   assert.match(await (await fetch(`${url}docs/later.html`)).text(), /still being built/);
   assert.equal(await end_stage('rest'), 'Everything is built.');
