@@ -54,7 +54,9 @@ async function check(directory, files) {
   const findings = await read_as_one(directory, files);
   if (!findings.length || files.length === 1) return findings;
   const half = Math.ceil(files.length / 2);
-  return [...await check(directory, files.slice(0, half)), ...await check(directory, files.slice(half))];
+  const found = [...await check(directory, files.slice(0, half)), ...await check(directory, files.slice(half))];
+  if (!found.length) console.log(`clang-tidy read ${files.length} files again, because two of them clash: ${findings[0].split('\n')[0]}`);
+  return found;
 }
 
 export async function clang_tidy(files) {
@@ -69,7 +71,10 @@ export async function clang_tidy(files) {
   const is_page = (file) => /^(web|packaging\/npm)\//.test(file);
   const is_stand_in = (file) => /\/(none\.cpp$|unsupported\/)/.test(file);  // defines the same names as the real source
   const lacks_headers = (file) => /\/(windows|sdl)\.cpp$/.test(file);  // CI has neither MinGW's headers nor SDL's
-  add(files.filter((file) => !is_page(file) && !is_stand_in(file) && !lacks_headers(file)), 'native', () => '-std=c++20');
+  const is_protocol = (file) => file.startsWith('core/protocols/');  // their LinkView is not that of a share link
+  const native = files.filter((file) => !is_page(file) && !is_stand_in(file) && !lacks_headers(file));
+  add(native.filter(is_protocol), 'protocols', () => '-std=c++20');
+  add(native.filter((file) => !is_protocol(file)), 'native', () => '-std=c++20');
   add(files.filter(is_stand_in), 'stand-ins', () => '-std=c++20');
   add(files.filter(is_page), 'web', () => `-std=gnu++20 ${execFileSync('em++', ['--cflags'], { encoding: 'utf8' }).trim()}`);
 

@@ -137,9 +137,9 @@ std::uint32_t refuted_by_reads(const Moment& moment) {
   return refuted;
 }
 
-void PreconditionWatch::observe(NodeId node, const Observation& observation) {
+void PreconditionWatch::observe(NodeId node, const netsplit::Observation& observation) {
   scope_.forward(node, observation);
-  if (observation.kind != Observation::Kind::precondition_failed) return;
+  if (observation.kind != netsplit::Observation::Kind::precondition_failed) return;
   const auto precondition = static_cast<Precondition>(observation.number);
   const NodeId peer = observation.peer;
   std::uint32_t refuted = 0;

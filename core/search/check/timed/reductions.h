@@ -57,7 +57,7 @@ class PreconditionWatch final : public Probe {
  public:
   // The arguments must outlive this.
   PreconditionWatch(const ReductionPlan& plan, Refutations& found) : plan_(plan), found_(found) {}
-  void observe(NodeId node, const Observation& observation) override;
+  void observe(NodeId node, const netsplit::Observation& observation) override;
 
  private:
   const ReductionPlan& plan_;
