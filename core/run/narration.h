@@ -18,7 +18,7 @@ struct NarratedMessage {
   // In JavaScript: the arguments without parentheses, or the result, which is empty for undefined.
   std::string text;
   std::string transaction;  // the id of the database transaction that a statement belongs to
-  bool is_read = false;     // the receiving part lists this request in its `reads`
+  bool is_read = false;     // the request only reads the receiver's data
   FIELDS(kind, call, text, transaction, is_read)
 };
 
