@@ -1,7 +1,8 @@
-// The gestures that all screens share: a click offers a target's actions beside it, a drag across
-// links cuts them, and the keyboard reaches the same offers.
+// The gestures that all screens share: a click offers a target's actions beside it, a drag between
+// nodes partitions them, and the keyboard reaches the same offers.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <cfloat>
 #include <cmath>
 #include <string>
@@ -11,6 +12,7 @@
 #include "tests/ui/harness.h"
 #include "ui/diagrams/network/offers.h"
 #include "ui/workspace/live.h"
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::gestures_test {
 namespace {
@@ -38,10 +40,10 @@ std::vector<std::string> offered(const Harness& window) {
 }
 
 // A short stroke across the link between two nodes, at right angles to it.
-void cross_link(Harness& window, const std::string& a, const std::string& b) {
+void cross_link(Harness& window, const std::string& a, const std::string& b, float reach = 12) {
   const ImVec2 middle = centre_of(window, "link." + a + "," + b);
   const ImVec2 along = unit(centre_of(window, "node." + b) - centre_of(window, "node." + a));
-  const ImVec2 across = ImVec2(-along.y, along.x) * 12;
+  const ImVec2 across = ImVec2(-along.y, along.x) * reach;
   window.drag(middle.x - across.x, middle.y - across.y, middle.x + across.x, middle.y + across.y);
 }
 
@@ -51,6 +53,20 @@ bool is_cut(Harness& window, const std::string& link) {
   const bool offers_heal = !control(window, "action.heal").is_null();
   window.key(ImGuiKey_Escape);
   return offers_heal;
+}
+
+// Each pair of nodes whose link is cut, whether or not it is drawn, in alphabetical order.
+std::vector<std::string> cut_pairs(const Harness& window) {
+  const Session& session = window.app->workspace().session();
+  std::vector<std::string> pairs;
+  for (NodeId a{0}; a.value < session.node_count(); ++a.value) {
+    for (NodeId b{0}; b.value < session.node_count(); ++b.value) {
+      if (session.node_name(a) < session.node_name(b) && session.link(a, b) == LinkState::cut)
+        pairs.push_back(session.node_name(a) + "-" + session.node_name(b));
+    }
+  }
+  std::sort(pairs.begin(), pairs.end());
+  return pairs;
 }
 
 void tab_to(Harness& window, const std::string& name) {
@@ -113,6 +129,57 @@ TEST_CASE("gestures: every screen offers a node's faults beside it, and cuts lin
       REQUIRE(window.press("node.s1"));
       CHECK(offered(window).at(0) == "restart");
     }
+  }
+}
+
+TEST_CASE("gestures: a wall also cuts the links that are not drawn yet, until it is healed") {
+  Harness window(1366, 768);
+  REQUIRE(window.app->open_lesson("play-ap").ok());
+  window.frames(3);
+  const ImVec2 s1 = centre_of(window, "node.s1");
+  const float x = (2 * s1.x + centre_of(window, "node.s3").x) / 3 + 30;
+  REQUIRE(control(window, "link.s2,ada").is_null());
+  window.drag(x, s1.y - 25, x, s1.y + 25);
+  const std::vector<std::string> wall{"ada-ben", "ada-s2", "ada-s3", "ben-s1", "s1-s2", "s1-s3"};
+  CHECK(cut_pairs(window) == wall);
+
+  SUBCASE("the wall stays when majority quorums use those links") {
+    REQUIRE(window.press("set.remedy"));
+    window.app->command("end");
+    window.frames(3);
+    CHECK(cut_pairs(window) == wall);
+  }
+  SUBCASE("a stroke across it at another angle heals all of it") {
+    window.drag(x - 20, s1.y + 20, x + 20, s1.y - 10);
+    CHECK(cut_pairs(window).empty());
+  }
+}
+
+TEST_CASE(
+    "gestures: a drag beside the network cuts nothing, and one across a lone cut heals only that") {
+  Harness window(1366, 768, false, true);
+  show_raft(window, "playground");
+  const ImVec2 s1 = centre_of(window, "node.s1");
+  window.drag(s1.x + 130, s1.y - 50, s1.x + 85, s1.y - 40);
+  CHECK(cut_pairs(window).empty());
+  window.app->press("link.s1,s2");
+  window.frames(2);
+  REQUIRE(window.press("action.cut"));
+  CHECK(cut_pairs(window) == std::vector<std::string>{"s1-s2"});
+  cross_link(window, "s1", "s2", 22);
+  CHECK(cut_pairs(window).empty());
+  CHECK(window.app->workspace().session().setup().script.back().groups[1].size() == 1);
+}
+
+TEST_CASE("gestures: in the lab a drag is a wall, unless the lesson asks to cut one link") {
+  for (const bool has_task : {false, true}) {
+    CAPTURE(has_task);
+    Harness window(1366, 768);
+    REQUIRE(window.app->open_scenario(has_task ? "partition-partial" : "lock-gc-pause"));
+    window.frames(3);
+    cross_link(window, has_task ? "a" : "alice", has_task ? "b" : "lock", 25);
+    CHECK((cut_pairs(window).size() == 1) == has_task);
+    CHECK_FALSE(cut_pairs(window).empty());
   }
 }
 

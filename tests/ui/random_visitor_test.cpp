@@ -117,6 +117,20 @@ class Visitor {
     press(actions[below(actions.size())]);
   }
 
+  // Drags across the line between two nodes, which draws a wall or heals one.
+  void drag_between_nodes() {
+    const json nodes = window_.seen()["nodes"];
+    const json& first = nodes[below(nodes.size())];
+    const json& second = nodes[below(nodes.size())];
+    if (first == second || !first.contains("x") || !second.contains("x")) return;
+    const ImVec2 from{first["x"], first["y"]};
+    const ImVec2 to{second["x"], second["y"]};
+    const ImVec2 middle = (from + to) * 0.5f;
+    const ImVec2 along = unit(to - from) * 25;
+    note("dragged between " + first.value("name", "") + " and " + second.value("name", ""));
+    window_.drag(middle.x + along.y, middle.y - along.x, middle.x - along.y, middle.y + along.x);
+  }
+
   void move_slider() {
     const std::vector<Knob>& knobs = scenario_.playground->knobs;
     const Knob& knob = knobs[below(knobs.size())];
@@ -154,8 +168,9 @@ class Visitor {
       case 1:
         return make_gesture("nodes");
       case 2:
-      case 3:
         return make_gesture("links");
+      case 3:
+        return drag_between_nodes();
       case 4:
         return make_gesture("messages");
       case 5:

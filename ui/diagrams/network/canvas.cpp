@@ -58,7 +58,17 @@ Canvas::Gesture Canvas::gesture() const {
   return now;
 }
 
-Offers Canvas::offers_of(const Scene& scene) { return fault_offers(scene, common_faults()); }
+Offers Canvas::offers_of(const Scene& scene) {
+  Offers offers = fault_offers(scene, common_faults());
+  // A wall would complete such a task too, but the lesson then describes a single cut link.
+  const auto asks_for_cut = [](const LessonStep& step) {
+    return step.wait && step.wait->input && step.wait->input->action == Action::cut;
+  };
+  const std::vector<LessonStep>& lesson = scene.scenario.lesson;
+  if (scene.stage.tool == Tool::cut || std::any_of(lesson.begin(), lesson.end(), asks_for_cut))
+    offers.draws_walls = false;
+  return offers;
+}
 
 Canvas::Hit Canvas::hit_of(const std::optional<NetworkTarget>& target) {
   Hit found;

@@ -48,7 +48,7 @@ std::vector<std::string> Canvas::requests_of(const Scene& scene, NodeId node) {
 }
 
 void Canvas::inject(RunDocument& document, const Input& input) {
-  if (input.action == Action::cut) document.hints.cut = true;
+  if (input.action == Action::cut || input.action == Action::partition) document.hints.cut = true;
   document.apply(input);
   document.selected_message = 0;
 }

@@ -219,7 +219,7 @@ void Canvas::draw_hints(const Scene& scene, const Rect& rect) const {
   };
   std::array<Hint, 3> hints{{{narrow || scene.touch ? t("Press Play") : t("Press Space to play"),
                               t("Press Play"), scene.hints.space},
-                             {t("Drag across a link to cut it"), t("Cut a link"), scene.hints.cut},
+                             {t("Drag a wall between nodes"), t("Cut a link"), scene.hints.cut},
                              {t("Drag the timeline to rewind"), t("Rewind"), scene.hints.back}}};
   if (narrow) {  // one at a time, between the buttons
     const auto next =

@@ -134,13 +134,14 @@ std::span<const Action> common_faults() {
 
 Offers fault_offers(const Scene& scene, std::span<const Action> allowed) {
   if (scene.is_recording()) return {};
-  return {.of = [&scene, allowed](const NetworkTarget& target) {
+  const auto faults_of = [&scene, allowed](const NetworkTarget& target) {
     if (target.kind == ToolTarget::node)
       return faults_of_node(scene.session(), target.node(), allowed);
     if (target.kind == ToolTarget::link)
       return faults_of_link(scene.moment.links[target.index], allowed);
     return faults_of_message(scene, scene.moment.messages[target.index], allowed);
-  }};
+  };
+  return {.of = faults_of, .draws_walls = allows_fault(allowed, Action::cut)};
 }
 
 Offers listed_offers(const Scene& scene, std::vector<Input> inputs) {

@@ -24,6 +24,7 @@ struct Offers {
   std::function<std::vector<Input>(const NetworkTarget&)> of;
   bool are_ringed = false;    // every target that has an offer gets a ring
   bool is_immediate = false;  // a click applies the only offer of its target, without a button
+  bool draws_walls = false;   // a long drag partitions the nodes, whatever the links offer
   Phrase hint = {};           // shown after a click on a target that has no offer
 
   std::vector<Input> on(const NetworkTarget& target) const {

@@ -1,5 +1,5 @@
 // The gestures that every screen shares. A click on a node, a link or a message offers its actions
-// beside it, and a drag across links cuts or heals them. A screen only chooses what is offered.
+// beside it, and a drag between nodes cuts or heals links. A screen only chooses what is offered.
 #pragma once
 
 #include <cstdint>

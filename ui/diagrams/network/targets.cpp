@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "ui/analysis/lesson_detail.h"
+#include "ui/diagrams/network/wall.h"
 #include "ui/text/translation.h"
 #include "ui/toolkit/symbols.h"
 
@@ -64,16 +65,25 @@ std::optional<NetworkTarget> node_or_message_at(const Scene& scene, const Networ
   return message ? message : node;
 }
 
-struct StrokeChange {
-  std::size_t link = 0;
-  Input input;
+struct StrokeEffect {
+  std::vector<Input> inputs;
+  std::vector<std::size_t> links;  // the drawn links that the inputs change
+  bool is_wall = false;
 };
 
-std::vector<StrokeChange> stroke_changes(const Scene& scene, const NetworkDrawing& network,
-                                         const Offers& offers, ImVec2 from) {
-  // The host withdraws the pointer when a touch turns out to be a scroll or a pinch.
-  if (!ImGui::IsMousePosValid()) return {};
-  const ImVec2 to = ImGui::GetIO().MousePos;
+StrokeEffect effect_of_wall(const Scene& scene, const NetworkDrawing& network, const Wall& wall) {
+  StrokeEffect effect{.inputs = {wall.input(scene.session())}, .links = {}, .is_wall = true};
+  for (std::size_t i = 0; i < scene.moment.links.size(); ++i) {
+    const LinkShown& link = scene.moment.links[i];
+    const bool changes = wall.heals ? link.cut_ab || link.cut_ba : !link.cut_ab || !link.cut_ba;
+    if (changes && wall.separates(link.a, link.b) && network.shows_link(scene, link))
+      effect.links.push_back(i);
+  }
+  return effect;
+}
+
+StrokeEffect effect_on_crossed_links(const Scene& scene, const NetworkDrawing& network,
+                                     const Offers& offers, ImVec2 from, ImVec2 to) {
   std::vector<std::size_t> crossed;
   bool are_all_cut = true;
   for (std::size_t i = 0; i < scene.moment.links.size(); ++i) {
@@ -85,15 +95,30 @@ std::vector<StrokeChange> stroke_changes(const Scene& scene, const NetworkDrawin
     are_all_cut = are_all_cut && (link.cut_ab || link.cut_ba);
   }
   const Action wanted = are_all_cut ? Action::heal : Action::cut;
-  std::vector<StrokeChange> changes;
+  StrokeEffect effect;
   for (const std::size_t link : crossed) {
     for (Input& input : offers.on({ToolTarget::link, link})) {
       if (input.action != wanted) continue;
-      changes.push_back({link, std::move(input)});
+      effect.links.push_back(link);
+      // One input can heal several links.
+      if (std::find(effect.inputs.begin(), effect.inputs.end(), input) == effect.inputs.end())
+        effect.inputs.push_back(std::move(input));
       break;
     }
   }
-  return changes;
+  return effect;
+}
+
+StrokeEffect effect_of_stroke(const Scene& scene, const NetworkDrawing& network,
+                              const Offers& offers, ImVec2 from) {
+  // The host withdraws the pointer when a touch turns out to be a scroll or a pinch.
+  if (!ImGui::IsMousePosValid() || scene.moment.links.empty()) return {};
+  const ImVec2 to = ImGui::GetIO().MousePos;
+  if (offers.draws_walls) {
+    if (const auto wall = wall_of_stroke(scene, network, from, to))
+      return effect_of_wall(scene, network, *wall);
+  }
+  return effect_on_crossed_links(scene, network, offers, from, to);
 }
 
 std::vector<NetworkTarget> keyboard_targets(const Scene& scene, const NetworkDrawing& network,
@@ -234,30 +259,25 @@ bool is_dragged_from(const Scene& scene, ImVec2 pressed_at) {
 
 std::vector<Input> stroke_inputs(const Scene& scene, const NetworkDrawing& network,
                                  const Offers& offers, ImVec2 from) {
-  std::vector<Input> inputs;
-  for (StrokeChange& change : stroke_changes(scene, network, offers, from)) {
-    // One input can heal several links.
-    if (std::find(inputs.begin(), inputs.end(), change.input) == inputs.end())
-      inputs.push_back(std::move(change.input));
-  }
-  return inputs;
+  return effect_of_stroke(scene, network, offers, from).inputs;
 }
 
 void draw_stroke(const Scene& scene, const NetworkDrawing& network, const Offers& offers,
                  ImVec2 from) {
-  bool has_offer = false;
+  bool has_offer = offers.draws_walls && !scene.moment.links.empty();
   for (std::size_t i = 0; i < scene.moment.links.size() && !has_offer; ++i)
     has_offer = is_link_offered(scene, network, offers, i);
   if (!has_offer || !ImGui::IsMousePosValid()) return;
-  const std::vector<StrokeChange> changes = stroke_changes(scene, network, offers, from);
-  const bool heals = !changes.empty() && changes.front().input.action == Action::heal;
+  const StrokeEffect effect = effect_of_stroke(scene, network, offers, from);
+  const bool heals = !effect.inputs.empty() && effect.inputs.front().action == Action::heal;
   const ImU32 color = heals ? palette().green : palette().vermilion;
   const Surface surface = ImGui::GetWindowDrawList();
-  for (const StrokeChange& change : changes) {
-    const LinkShown& link = scene.moment.links[change.link];
+  for (const std::size_t changed : effect.links) {
+    const LinkShown& link = scene.moment.links[changed];
     surface.path(network.route_between(scene, link.a, link.b).points(), color, px(2.5f));
   }
   const ImVec2 to = ImGui::GetIO().MousePos;
+  if (effect.is_wall && !heals) draw_wall(scene, surface, from, to, color);
   surface.tail(from, to, color, px(3));
   draw_icon(surface, heals ? Icon::link : Icon::scissors, to, px(20), color);
 }

@@ -32,7 +32,8 @@ std::optional<NetworkTarget> pressed_target(const Scene& scene, const NetworkDra
 
 // Whether the pointer has moved too far from where it was pressed for a click.
 bool is_dragged_from(const Scene& scene, ImVec2 pressed_at);
-// The cuts of the links between `from` and the pointer, or their repairs if all of them are cut.
+// The wall from `from` to the pointer, or its repair. Without a wall, the cuts of the links on that
+// stroke, or their repairs if all of them are cut.
 std::vector<Input> stroke_inputs(const Scene& scene, const NetworkDrawing& network,
                                  const Offers& offers, ImVec2 from);
 // Draws that stroke and marks the links that it will change, unless no link has an offer.

@@ -22,7 +22,7 @@ void home_headline(Workspace& workspace, Column& column, float zoom) {
   const std::string invitation =
       translated(workspace.touch ? phrase("These five servers run Raft. Tap one to crash it.")
                                  : phrase("These five servers run Raft. Click one to crash it, or "
-                                          "drag across a link to cut it."));
+                                          "drag a wall between them."));
   workspace.controls.add_text(OutlineRole::title, headline);
   workspace.controls.add_text(OutlineRole::text, invitation);
   {

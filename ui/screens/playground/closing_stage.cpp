@@ -29,7 +29,7 @@ Phrase hint_of_tool(Action tool, bool is_touch) {
     case Action::isolate:
       return phrase("{} a node to cut it off or to reconnect it.", {verb});
     case Action::cut:
-      return phrase("Drag across a link to cut or heal it.");
+      return phrase("{} a link to cut or heal it, or drag a wall between nodes.", {verb});
     case Action::duplicate:
       return phrase("{} a message to duplicate it.", {verb});
     case Action::delay:
