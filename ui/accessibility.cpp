@@ -57,6 +57,13 @@ void write_network(JsonBuilder& out, const Workspace& workspace) {
     out.key("condition").text(enumerator_name_of(node.condition)).key("caption").text(node.caption);
     if (const viz::Cell* state = workspace.views.state_of(id))
       out.key("state").text(cell_text(*state, 0));
+    if (const viz::Card* card = workspace.views.card_of(id))
+      out.key("card").text(card_text(*card, workspace.elapsed_us()));
+    if (i < workspace.network.cards.size())
+      out.key("w")
+          .pixels(workspace.network.cards[i].w)
+          .key("h")
+          .pixels(workspace.network.cards[i].h);
     out.key("drift_ppm").number(node.drift_ppm).key("wall_error_us").number(node.wall_error_us);
     out.key("ntp").flag(node.ntp).key("waiting").number(node.waiting);
     if (i < workspace.network.words.size() && workspace.network.words[i].w > 0) {
@@ -150,7 +157,7 @@ void write_diagram(JsonBuilder& out, const Workspace& workspace) {
 }
 
 void write_views(JsonBuilder& out, const Scene& scene) {
-  const Time elapsed_us = std::max<Time>(0, scene.timeline->cursor_us() - scene.session().now_us());
+  const Time elapsed_us = scene.elapsed_us();
   out.key("views").open('[');
   for (const viz::DataView& view : scene.views.shown().all) {
     out.open('{').key("kind").text(enumerator_name_of(view.kind)).key("title").text(view.title);

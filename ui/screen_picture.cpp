@@ -24,6 +24,23 @@ void draw_figure_notice(Workspace& workspace, ImVec2 size) {
   end_region();
 }
 
+// An author's caption stands below the figure. Returns the height that it has taken.
+float draw_authors_caption(Workspace& workspace, ImVec2 size) {
+  constexpr float lines_max = 4;
+  const std::string& caption = workspace.figure_text.caption;
+  if (!workspace.is_figure || caption.empty()) return 0;
+  const float width = size.x - px(28);
+  const float text = draw::paragraph(nullptr, 0, 0, width, Type::body, 0, caption);
+  const float height = std::round(std::min(text, lines_max * face(Type::body).line) + px(12));
+  const Rect band{0, size.y - height, size.x, height};
+  begin_region("figure caption", band, palette().raised);
+  draw::paragraph(ImGui::GetWindowDrawList(), px(14), band.y + px(6), width, Type::body,
+                  palette().text, caption);
+  workspace.controls.add_text(OutlineRole::text, caption);
+  end_region();
+  return height;
+}
+
 // Calls `prepare`, draws the screen, and then restores the view that both have changed.
 picture::Picture record_window(Workspace& workspace, ImVec2 size,
                                const std::function<void()>& prepare) {
@@ -72,7 +89,7 @@ picture::Picture record_figure(Workspace& workspace, float width_css, int height
 
 void draw_window(Workspace& workspace, ImVec2 size, const std::function<void()>& draw_dialog) {
   if (workspace.awaits_figure) return draw_figure_notice(workspace, size);
-  workspace.screen->draw(workspace, {0, 0, size.x, size.y});
+  workspace.screen->draw(workspace, {0, 0, size.x, size.y - draw_authors_caption(workspace, size)});
   if (draw_dialog) draw_dialog();
   // Over a sequence diagram, a toast stays clear of the names and the verdict.
   Rect toast_place = workspace.places.canvas;

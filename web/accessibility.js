@@ -182,7 +182,7 @@
     set_list(by_id('mirror-nodes'), nodes, () => row(1, 2), (item, node) => {
       const paused = node.condition === 'paused', is_down = node.condition === 'down';
       set_text(item.children[0], node.name + ', ' + node.role.replaceAll('_', ' ') + ', ' + condition_text(node.condition) +
-        (node.caption ? ': ' + node.caption : ''));
+        (node.card || node.caption ? ': ' + (node.card || node.caption) : ''));
       set_button(item.children[1], words(paused ? 'Resume {}' : 'Pause {}', node.name), paused ? 'resume_node' : 'pause_node', node.name);
       set_button(item.children[2], words(is_down ? 'Restart {}' : 'Crash {}', node.name), is_down ? 'restart_node' : 'crash_node',
         node.name);

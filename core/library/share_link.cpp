@@ -163,7 +163,14 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 5> retuned_s
       "positions": {"auditor": [890, 110]}})"},
 }};
 
+constexpr std::pair<std::string_view, std::string_view> released_figures[] = {
+#include "core/library/released_figures.inc"
+};
+
 Json link_base_json(const Scenario& listed) {
+  for (const auto& [id, text] : released_figures) {
+    if (id == listed.id) return scenario_json(parse_scenario(text, id).value());
+  }
   Json json = scenario_json(listed);
   for (const auto& [id, patch] : retuned_scenarios) {
     if (id == listed.id) json.merge_patch(parse_json(patch, id).value());

@@ -26,6 +26,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/anti_entropy/cards.h"
 #include "core/protocols/anti_entropy/properties.h"
 #include "core/protocols/anti_entropy/replica.h"
 #include "core/protocols/anti_entropy/views.h"
@@ -113,7 +114,10 @@ struct Protocol {
          "Time during which a replica lacked the newest version of some key, summed over replicas.",
          behind<Protocol>}};
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Replica" || b == "Replica";
   }

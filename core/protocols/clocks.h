@@ -20,6 +20,7 @@
 
 #include <vector>
 
+#include "core/protocols/clocks/cards.h"
 #include "core/protocols/clocks/process.h"
 #include "core/protocols/clocks/properties.h"
 #include "core/protocols/clocks/views.h"
@@ -111,7 +112,10 @@ struct Protocol {
          hybrid_ahead_us<Protocol>},
     };
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
 };
 
 }  // namespace netsplit::clocks

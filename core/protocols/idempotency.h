@@ -23,6 +23,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/idempotency/cards.h"
 #include "core/protocols/idempotency/client.h"
 #include "core/protocols/idempotency/properties.h"
 #include "core/protocols/idempotency/server.h"
@@ -105,7 +106,10 @@ struct Protocol {
          charged_too_much<Protocol>},
     };
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "OrderService" ? b == "Client" || b == "PaymentProvider" : b == "OrderService";
   }

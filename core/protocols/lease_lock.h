@@ -22,6 +22,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/lease_lock/cards.h"
 #include "core/protocols/lease_lock/client.h"
 #include "core/protocols/lease_lock/lock_service.h"
 #include "core/protocols/lease_lock/properties.h"
@@ -101,7 +102,10 @@ struct Protocol {
         {"writes", MeterUnit::count, "Writes that storage accepted.", writes<Protocol>},
     };
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Client" && (b == "LockService" || b == "Storage");
   }

@@ -22,6 +22,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/name_service/cards.h"
 #include "core/protocols/name_service/client.h"
 #include "core/protocols/name_service/instance.h"
 #include "core/protocols/name_service/name_service.h"
@@ -85,7 +86,10 @@ struct Protocol {
         {"errors", MeterUnit::count, "Calls that timed out.", errors<Protocol>},
     };
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) { return a != b; }
   static std::string describe(const OperationRecord& record, NodeNames) {
     return "call " + std::to_string(record.operation.key);

@@ -17,6 +17,8 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/parts/cards.h"
+#include "core/protocols/parts/link_view.h"
 #include "core/sim/data_views.h"
 #include "core/sim/oracles.h"
 #include "core/sim/protocol.h"
@@ -290,9 +292,39 @@ inline void mark_slow_pages(const View<Protocol>& world, viz::Views& views) {
   }
 }
 
+inline void add_cards(const View<Protocol>& world, viz::Views& views) {
+  NodeId first_client;
+  world.for_each<Client>([&](NodeId id, const Client& client) {
+    if (first_client == nobody) first_client = id;
+    viz::CardWriter card(views, id, 3);
+    const OperationRecord* page = latest_operation(world, id, [&](const OperationRecord& one) {
+      return one.number == client.operation.value;
+    });
+    if (page == nullptr) return card.note(phrase("Empty"));
+    card.item({}, viz::bar(std::ssize(client.have), page->operation.argument));
+    viz::Cell taken = time_taken(world, *page);
+    if (page->outcome == Outcome::ok) taken.status = viz::Status::good;
+    if (taken.value > page_limit_us || page->outcome == Outcome::failed)
+      taken.status = viz::Status::bad;
+    card.item(page->outcome == Outcome::ok        ? phrase("Loaded in")
+              : page->outcome == Outcome::pending ? phrase("Loading for")
+                                                  : phrase("Failed after"),
+              taken);
+    card.note(phrase("Target: {}", {format_time_for_people(page_limit_us)}));
+  });
+  world.for_each<Server>([&](NodeId id, const Server& server) {
+    viz::CardWriter card(views, id, 1);
+    card.value(views.text(plural(static_cast<std::uint64_t>(server.calls), "{} call", "{} calls")));
+    if (first_client == nobody) return;
+    const Time latency_us = LinkView(world).spec(first_client, id).latency.base_us;
+    card.note(phrase("{} away", {format_time_for_people(latency_us)}));
+  });
+}
+
 // What the window shows: the first client's page, and the records of all clients over time.
 inline void add_views(const View<Protocol>& world, viz::Views& views) {
   mark_slow_pages(world, views);
+  if (wants_cards(views)) add_cards(world, views);
   bool first = true;
   std::int64_t loaded = 0;
   world.for_each<Client>([&](NodeId id, const Client& client) {

@@ -22,6 +22,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/policy_rollout/cards.h"
 #include "core/protocols/policy_rollout/client.h"
 #include "core/protocols/policy_rollout/properties.h"
 #include "core/protocols/policy_rollout/site.h"
@@ -79,7 +80,10 @@ struct Protocol {
   static std::vector<Meter<Protocol>> meters() {
     return {{"failed_calls", MeterUnit::count, "Calls that timed out.", failed_calls<Protocol>}};
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) {
     return (a == "Site") != (b == "Site");
   }

@@ -30,6 +30,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/quorum_register/cards.h"
 #include "core/protocols/quorum_register/client.h"
 #include "core/protocols/quorum_register/properties.h"
 #include "core/protocols/quorum_register/replica.h"
@@ -116,7 +117,10 @@ struct Protocol {
          stale_reads<Protocol>},
     };
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Replica" || b == "Replica";
   }

@@ -20,6 +20,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -340,9 +341,55 @@ inline void add_attempts(const View<Protocol>& world, viz::Views& views) {
   if (world.params().retry == Retry::none) add_endless_waits(world, views);
 }
 
+// The client's oldest open order, or else its latest.
+inline void add_client_card(const View<Protocol>& world, NodeId id, const Client& client,
+                            viz::Views& views) {
+  viz::CardWriter card(views, id, 3);
+  const std::int64_t number =
+      client.calls.empty() ? client.disk.ordered : client.calls.begin()->first;
+  const OperationRecord* order = latest_operation(
+      world, id, [&](const OperationRecord& one) { return one.operation.key == number; });
+  if (order == nullptr) return;
+  card.item(phrase("Order {}", {number}));
+  std::int64_t attempts = 0;
+  viz::for_each_event<Call>(world, views, EventKind::send, [&](const Event& event, const Call& m) {
+    if (event.node == id && m.number == number) ++attempts;
+  });
+  if (attempts > 1) card.item(phrase("Timeout, retry {}", {attempts - 1}));
+  if (order->outcome == Outcome::ok) return card.item(phrase("Confirmed"), viz::Status::good);
+  const bool is_stuck = std::any_of(views.bars.begin(), views.bars.end(),
+                                    [&](const viz::Bar& bar) { return bar.node == id; });
+  if (order->outcome != Outcome::pending)
+    return card.item(phrase("No answer for"), viz::warning(time_taken(world, *order)));
+  card.item(phrase("Waiting for"), time_taken(world, *order));
+  if (is_stuck) card.item(phrase("Waits forever"), viz::Status::bad);
+}
+
+inline void add_server_card(const View<Protocol>& world, NodeId id, const Server& server,
+                            viz::Views& views) {
+  viz::CardWriter card(views, id, 3);
+  const std::span<const Server::Order> orders = viz::recent_items(server.disk.orders);
+  if (orders.empty()) card.note(phrase("No orders"));
+  const std::size_t first = orders.size() - std::min<std::size_t>(orders.size(), 3);
+  for (auto order = orders.begin() + static_cast<std::ptrdiff_t>(first); order != orders.end();
+       ++order) {
+    const std::vector<Phrase> values{order->number, world.name(order->client)};
+    if (std::find(orders.begin(), order, *order) == order)
+      card.item(phrase("Order {}, {}", values), viz::Status::good);
+    else
+      card.item(phrase("Order {}, {}, again", values), viz::Status::bad);
+  }
+}
+
 // What the window shows: the calls that lost a message or were sent or executed more than once.
 inline void add_views(const View<Protocol>& world, viz::Views& views) {
-  if (wants_picture(views, "attempts")) add_attempts(world, views);
+  if (wants_picture(views, "attempts") || wants_cards(views)) add_attempts(world, views);
+  if (wants_cards(views)) {
+    world.for_each<Client>(
+        [&](NodeId id, const Client& client) { add_client_card(world, id, client, views); });
+    world.for_each<Server>(
+        [&](NodeId id, const Server& server) { add_server_card(world, id, server, views); });
+  }
   if (!views.wants("tables")) return;
   struct Fate {
     const char* lost = nullptr;  // the latest loss

@@ -23,6 +23,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/replica_fanout/cards.h"
 #include "core/protocols/replica_fanout/origin.h"
 #include "core/protocols/replica_fanout/outbox.h"
 #include "core/protocols/replica_fanout/properties.h"
@@ -84,7 +85,10 @@ struct Protocol {
          "CPU time spent sending and receiving updates, summed over nodes.", cpu_time<Protocol>},
     };
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view, std::string_view) { return true; }
 };
 

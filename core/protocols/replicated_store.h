@@ -21,6 +21,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/replicated_store/cards.h"
 #include "core/protocols/replicated_store/client.h"
 #include "core/protocols/replicated_store/properties.h"
 #include "core/protocols/replicated_store/replica.h"
@@ -91,7 +92,10 @@ struct Protocol {
              "Time during which a replica lacked an acknowledged post, summed over replicas.",
              behind<Protocol>}};
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Replica" || b == "Replica";
   }

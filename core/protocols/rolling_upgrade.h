@@ -24,6 +24,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/rolling_upgrade/cards.h"
 #include "core/protocols/rolling_upgrade/service.h"
 #include "core/protocols/rolling_upgrade/views.h"
 
@@ -73,7 +74,10 @@ struct Protocol {
     return {{"misread", MeterUnit::count, "Number of times a service decoded an order incorrectly.",
              misread}};
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
 };
 
 inline Verdict read_as_written(const View<Protocol>& view) {

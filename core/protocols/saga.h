@@ -21,6 +21,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/saga/cards.h"
 #include "core/protocols/saga/client.h"
 #include "core/protocols/saga/orchestrator.h"
 #include "core/protocols/saga/properties.h"
@@ -87,7 +88,10 @@ struct Protocol {
              "summed over services.",
              half_done<Protocol>}};
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) { return a != b || a == "Service"; }
   static std::string describe(const OperationRecord& record, NodeNames) {
     return record.operation.name == "look" ? "look"

@@ -26,6 +26,7 @@
 
 #include "core/protocols/secure_channel/attacker.h"
 #include "core/protocols/secure_channel/bank.h"
+#include "core/protocols/secure_channel/cards.h"
 #include "core/protocols/secure_channel/client.h"
 #include "core/protocols/secure_channel/properties.h"
 #include "core/protocols/secure_channel/views.h"
@@ -88,7 +89,10 @@ struct Protocol {
          carried_out<Protocol>},
     };
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) {
     return (a == "Attacker") != (b == "Attacker");
   }

@@ -20,6 +20,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/state_sync/cards.h"
 #include "core/protocols/state_sync/copy.h"
 #include "core/protocols/state_sync/properties.h"
 #include "core/protocols/state_sync/source.h"
@@ -80,7 +81,10 @@ struct Protocol {
          queued<Protocol>},
     };
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) { return a != b; }
 };
 

@@ -22,6 +22,7 @@
 #include <vector>
 
 #include "core/protocols/parts/atomic_commit.h"
+#include "core/protocols/two_phase_commit/cards.h"
 #include "core/protocols/two_phase_commit/coordinator.h"
 #include "core/protocols/two_phase_commit/messages.h"
 #include "core/protocols/two_phase_commit/shard.h"
@@ -76,7 +77,10 @@ struct Protocol {
         "Time spent blocked in doubt, holding a lock after a timeout or a restart, summed over "
         "shards.");
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) {
     return (a == "Coordinator") != (b == "Coordinator") || (a == "Shard" && b == "Shard");
   }

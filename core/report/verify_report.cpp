@@ -430,7 +430,7 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
                      phrase("no client operation succeeds in the scenario's own run, so the "
                             "properties may hold only because nothing happens")});
   }
-  if (any_passes && scenario.title.starts_with(shrunk_title_prefix)) {
+  if (any_passes && is_shrunk_title(scenario.title)) {
     lines.push_back({phrase("Limitation"),
                      phrase("this scenario is a shrunk counterexample, which may lack requests; "
                             "verify the original scenario too")});

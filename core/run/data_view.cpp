@@ -70,6 +70,16 @@ Cell offset(Time offset_us, std::int64_t rate_ppm) {
   return cell_of(Cell::Kind::offset, offset_us, 0, rate_ppm);
 }
 
+Cell stopwatch(Time elapsed_us, bool is_running) {
+  return cell_of(Cell::Kind::stopwatch, elapsed_us, 0, is_running ? real_time_ppm : 0);
+}
+
+Cell removed(std::string text) {
+  Cell cell = std::move(text);
+  cell.kind = Cell::Kind::removed;
+  return cell;
+}
+
 Cell with_status(Status status, Cell cell) {
   cell.status = status;
   return cell;
@@ -128,6 +138,29 @@ DataView& Views::plot(std::string title, MeterUnit unit) {
   view.unit = unit;
   return view;
 }
+
+CardWriter::CardWriter(Views& views, NodeId node, std::int32_t lines)
+    : views_(views), card_(views.cards.emplace_back()) {
+  card_.node = node;
+  card_.lines = lines;
+}
+
+void CardWriter::value(Cell cell) { card_.value = std::move(cell); }
+
+void CardWriter::token(Token held) { card_.token = held.value; }
+
+void CardWriter::switch_off() { card_.is_off = true; }
+
+void CardWriter::item(Phrase words, Status status) {
+  item(std::move(words), with_status(status, {}));
+}
+
+void CardWriter::item(Phrase label, Cell cell) {
+  cell.text = views_.text(std::move(label));
+  card_.items.push_back(std::move(cell));
+}
+
+void CardWriter::note(Phrase words) { item(std::move(words), Status::muted); }
 
 bool is_unsaved(const Views& views, std::string_view role, std::string_view path) {
   return std::any_of(views.unsaved.begin(), views.unsaved.end(), [&](const UnsavedField& one) {

@@ -1,6 +1,6 @@
-// What a protocol shows of its state, as plain data: tables, logs, plots and other views, and marks
-// in the space-time diagram. The window draws them without knowing the protocol. docs/views.md
-// describes each kind.
+// What a protocol shows of its state, as plain data: cards in its nodes, tables, logs, plots and
+// other views, and marks in the space-time diagram. The window draws them without knowing the
+// protocol. docs/views.md describes each kind.
 //
 // Views are computed on request from the state of a run. Handlers, sweeps and checks never see
 // them.
@@ -43,6 +43,8 @@ struct Cell {
     vector,     // `counts`, one for each node
     clock,      // the wall-clock time `value`
     offset,     // the signed duration `value`
+    stopwatch,  // the duration `value`, which may be running
+    removed,    // `text`, struck through
   };
   Kind kind = Kind::text;
   Status status = Status::plain;
@@ -76,6 +78,8 @@ Cell entry(std::int64_t term, std::string text, bool committed = true);
 Cell vector(std::vector<std::int64_t> counts);
 Cell clock(Time wall_us, std::int64_t rate_ppm = 0);
 Cell offset(Time offset_us, std::int64_t rate_ppm = 0);
+Cell stopwatch(Time elapsed_us, bool is_running = true);
+Cell removed(std::string text = {});
 
 Cell with_status(Status status, Cell cell);
 Cell muted(Cell cell);
@@ -178,8 +182,20 @@ struct NodeState {
   Cell cell;
 };
 
+// The state that is drawn inside a node. The window falls back to the node's shape if the cards do
+// not fit.
+struct Card {
+  NodeId node;
+  std::int32_t lines = 0;     // of items; this room is reserved, so that the card keeps its size
+  std::optional<Cell> value;  // drawn large; a clock is drawn as a face
+  std::vector<Cell> items;    // `text` labels a cell of any kind
+  std::int64_t token = 0;     // in a hexagon beside the name, unless it is 0
+  bool is_off = false;        // the node takes no part any more, although it has not crashed
+};
+
 struct Views {
   std::deque<DataView> all;  // the most important first
+  std::deque<Card> cards;    // at most one for each node
   std::vector<Stamp> stamps;
   std::vector<Mark> marks;
   std::vector<Bar> bars;
@@ -209,6 +225,24 @@ struct Views {
   void saved_only_if(bool saved, const char* role, const char* path = "disk");
   // Whether a view with this name is shown. All are, unless the scenario chooses some.
   bool wants(std::string_view name);
+};
+
+// Adds a node's card to the views, and fills it from top to bottom.
+class CardWriter {
+ public:
+  CardWriter(Views& views, NodeId node, std::int32_t lines);
+
+  void value(Cell cell);
+  void token(Token held);
+  void switch_off();
+  void item(Phrase words, Status status = Status::plain);
+  void item(Phrase label, Cell cell);
+  // An item in quiet type, such as "No orders".
+  void note(Phrase words);
+
+ private:
+  Views& views_;
+  Card& card_;
 };
 
 // Whether the protocol declares that a crash loses this field ("disk.voted_for") of this role.

@@ -297,14 +297,29 @@ type Status = "plain" | "muted" | "good" | "warning" | "bad";
 /** A cell in a view. Numbers must be integers, times are in microseconds, and a node is shown by its name. */
 type Cell = string | number | NetworkNode | ({ status?: Status } & (
   | { text: string | number }
-  | { token: number }
+  /** On a card, `text` labels a token or a countdown. */
+  | { token: number; text?: string }
   | { bar: number; of: number; text?: string }
-  | { countdown: number; of: number }
+  | { countdown: number; of: number; text?: string }
   /** A log or queue entry, coloured by its term. An uncommitted entry has a dashed outline. */
   | { term: number; text?: string | number; committed?: boolean }
   | { vector: readonly number[] }
   | { time: number }
-  | { offset: number }));
+  | { offset: number }
+  /** A text that is struck through. */
+  | { removed: string }));
+/** The state that is drawn inside a node. */
+interface ViewCard {
+  node: NetworkNode;
+  /** Drawn large. A `time` is drawn as a clock face. */
+  value?: Cell;
+  /** One below the other. If they do not all fit, the earliest plain items are left out. */
+  items?: readonly Cell[];
+  /** The room for items, from 0 to 8 lines. Defaults to 3 if there are `items`. */
+  lines?: number;
+  /** Drawn in a hexagon beside the node's name. */
+  token?: number;
+}
 interface ViewRow {
   /** Defaults to the name of `node`. */
   label?: string | number;
@@ -354,6 +369,8 @@ interface ViewBar { node: NetworkNode; from: number; to?: number; label: string;
 /** Returns the views of the current state, with the most important view first. */
 type Views = (world: World) => readonly (
   | ProtocolView
+  /** Cards for some or all of the nodes. */
+  | { cards: readonly ViewCard[]; name?: string }
   /** Marks the leader, which is drawn as a filled shape. */
   | { leader: NetworkNode }
   /** Declares a part of `disk` that `restart` deliberately discards, such as `{ role: "Server", unsaved: "disk.votedFor" }`. */

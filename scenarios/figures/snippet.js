@@ -8,6 +8,7 @@ export class Shop {
     const saved = await redis.get(key);
     if (saved) return saved;
     const paid = await bank.charge(order, 50);
+    // fix: const paid = await bank.charge(order, 50, { idempotencyKey: key });
     await redis.set(key, paid, { ttl: "24h" }); // SETEX
     return paid;
   }

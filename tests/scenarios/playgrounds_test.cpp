@@ -100,6 +100,11 @@ TEST_CASE("playgrounds: a wrong control, suggestion, goal or remedy is refused w
            {R"({"goals": [{"title": "A", "confirmation": "B", "unless": []}]})", "goals[0].unless"},
            {R"({"remedy": {"name": "A"}})", "remedy"},
            {R"({"remedy": {"name": "A", "with": {"fenzing": "token"}}})", "remedy.with.fenzing"},
+           {R"({"storyline": {"moments": [{"at": "0", "text": "A"}]}})", "storyline.moments"},
+           {R"({"storyline": {"moments": [{"at": "2s", "text": "A"}, {"at": "1s", "text": "B"}]}})",
+            "moments[1].at"},
+           {R"({"storyline": {"moments": [{"at": "0", "text": "A", "compare": true}]}})",
+            "moments[0]"},
        }) {
     const Result<Scenario> scenario =
         parse_scenario(std::string(R"({"netsplit": 2, "protocol": "lease_lock", "until": "9s",

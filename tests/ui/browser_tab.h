@@ -162,6 +162,29 @@ inline nlohmann::json scene_of(BrowserTab& tab) {
   return scene;
 }
 
+inline bool has_selected_step(const nlohmann::json& scene) {
+  return scene.contains("sequence") && scene["sequence"].is_object() &&
+         scene["sequence"]["row"] >= 0 &&
+         scene["sequence"]["row"] < scene["sequence"]["rows"].size();
+}
+
+// A figure starts before its author's faults, and stops at the shared time. A replay that the
+// author has interrupted would continue to its verdict.
+inline void play_authors_story(BrowserTab& figure, const nlohmann::json& sent) {
+  constexpr int frames_max = 3000;
+  if (figure.workspace().live.stop_us == never_us || figure.workspace().is_playing()) return;
+  if (figure.workspace().live.is_replaying) {
+    figure.command("seek:" + sent["time"].dump());
+    return figure.rest();
+  }
+  for (int frame = 0; figure.workspace().live.stop_us != never_us; ++frame) {
+    REQUIRE(frame < frames_max);
+    if (!figure.workspace().is_playing()) figure.command("play");
+    figure.window().frames(1, 0.1);
+  }
+  figure.rest();
+}
+
 // Shares the tab's screen, and opens the link and the figure in another browser of this size.
 inline void check_shared(BrowserTab& tab, float width, float height) {
   tab.rest();
@@ -175,7 +198,10 @@ inline void check_shared(BrowserTab& tab, float width, float height) {
     CAPTURE(is_figure);
     BrowserTab receiver(is_figure ? 720 : width, is_figure ? 600 : height, link, is_figure);
     if (!link.starts_with("#play-") && !link.starts_with("#try-")) receiver.rest();
+    if (is_figure) play_authors_story(receiver, sent);
     nlohmann::json received = scene_of(receiver);
+    if (is_figure && !has_selected_step(sent) && has_selected_step(received))
+      received["sequence"]["row"] = sent["sequence"]["row"];  // it begins at the first fault
     if (link.find("v1.") == std::string::npos && sent["screen"] == "playground")
       received = received["screen"] == "playground" ? sent : received;  // it plays at once
     if (is_figure && received.contains("lesson_step")) {  // a figure asks no questions

@@ -321,8 +321,8 @@ TEST_CASE("design: an address reopens the finding, also after the edit that make
     REQUIRE(designer.app->open_address(address));
     designer.settle();
     CHECK(designer.design("shows") == "steps");
-    CHECK_FALSE(request_for(designer.app->workspace(), JobKind::verify)
-                    .scenario.title.starts_with(shrunk_title_prefix));
+    CHECK_FALSE(
+        is_shrunk_title(request_for(designer.app->workspace(), JobKind::verify).scenario.title));
     return designer.design("finding");
   };
   CHECK(reopen(own_address).empty());

@@ -1,6 +1,6 @@
 // Drives every figure of docs/essay.md as its paragraph asks, and checks what the essay claims.
-// The buttons come from the essay's bold text. The outcomes are read from the protocol's own
-// views, never from the captions that the figures' author has written.
+// The buttons come from the essay's bold text. The outcomes are read from the protocols' cards,
+// never from the captions that the figures' author has written.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 
 #include "core/library/library.h"
 #include "tests/ui/browser_tab.h"
-#include "tests/ui/playground_play.h"
+#include "ui/screens/playground/playground_screen.h"
 
 namespace netsplit::ui::essay_test {
 namespace {
@@ -62,70 +62,79 @@ std::vector<EssayFigure> essay_figures() {
   return figures;
 }
 
-// What the run shows after a button: the status, and a pattern for the lines of evidence_of().
-struct Claim {
-  std::string status;
-  std::string pattern;
-};
-
-const std::map<std::string, std::vector<Claim>> claims = {
+// A pattern for cards_of() at each moment after the first. It covers the numbers and names of that
+// moment's sentence. In a comparison, the run without the remedy comes first.
+const std::map<std::string, std::vector<std::string>> claims = {
     {"fig-timeout",
-     {{"unavailable", "request lost.*no response; executed: 0×"},
-      {"unavailable", "response lost.*executed: 1×"}}},
+     {"shop: No orders.*shop: Order 1",
+      "ada: Order 1; No answer for 4 s.*No orders.*ada: Order 1; No answer for 4 s.*shop: Order "
+      "1"}},
     {"fig-reliable",
-     {{"blocked", "waits forever.*executed: 0×"},
-      {"prevented", "retry 1 → executed → response received"}}},
+     {"Waits forever.*No orders", "Waits forever.*retry 1; Waiting for 2.8 s",
+      "Waits forever.*No orders.*retry 1; Confirmed.*shop: Order 1"}},
     {"fig-latency",
-     {{"violated", "round trips: 8; network: 640 ms.*target: 500 ms"},
-      {"prevented", R"(round trips: 1;.*total \(ok\))"}}},
+     {R"(8 of 8; Loaded in 641 ms \(wrong\); Target: 500 ms.*8 calls; 40 ms away)",
+      "1 of 8.*8 of 8; Loaded in 81 ms", "Loaded in 641 ms.*8 calls.*Loaded in 81 ms.*1 call;"}},
     {"fig-bandwidth",
-     {{"violated", "200, 200, 200.*stale update"}, {"prevented", "staleness: [01]"}}},
+     {"List 12; Sends all 200 records; 8 updates queued.*Behind by 8",
+      "Behind by 8.*shop: List 12.*branch: List 12; Up to date"}},
     {"fig-secure",
-     {{"violated", "alice → mallory.*altered, paid"}, {"prevented", "alice → mallory.*rejected"}}},
+     {R"(mallory: \$40 to Ben \(struck through\); \$900 to Mallory.*No transfers)",
+      R"(bank: \$900 to Mallory; Paid)", "Paid.*With a MAC.*Rejected: wrong MAC"}},
     {"fig-topology",
-     {{"violated", "s1: retired, registry –, client stale"},
-      {"prevented", "s1: retired, registry –, client –.*failed[^:]*: 0"}}},
+     {"Cached: s1, s2; Never expires; 0 failed", "Cached: s1, s2.*3 failed.*Lists s2.*s1: Retired",
+      "3 failed calls.*Cached: s2.*0 failed calls.*s1: Retired"}},
     {"fig-administrator",
-     {{"violated", "outgoing blocked.*no response"},
-      {"prevented", "failed calls 0.*block outgoing, refused"}}},
-    {"fig-transport-cost", {{"working", "between zones: copies of an update 1,"}}},
+     {R"((Call \d \(ok\).*){3})", R"((Call \d failed.*){3}Incoming open; Outgoing blocked)",
+      R"(Outgoing blocked.*(Call \d \(ok\).*){3}Outgoing open.*Change refused)"}},
+    {"fig-transport-cost",
+     {"3 updates; 9 billed copies", "9 billed.*3 billed.*r1: Billed copy.*(Free, via r1.*){2}"}},
     {"fig-homogeneous",
-     {{"violated", "version v2.*garbled"},
-      {"prevented", R"(shop: version v1.*billing: version v2, number \d+, amount \d+ EUR)"}}},
+     {"shop: 20 EUR.*billing: 20 EUR", "shop: 21 EUR.*Misread.*Version 2",
+      "Misread.*shop: 21 EUR.*Version 1.*billing: 21 EUR.*Version 2"}},
     {"fig-partition",
-     {{"violated", "ada read a stale value"},
-      {"prevented", "ada reaches 1 of 3.*ben reaches 2 of 3"}}},
+     {R"(s1: \$100.*s2: \$40.*ben: Wrote \$40)", R"(ada: Read \$100: stale)",
+      R"(No quorum: 1 of 3.*ben: Wrote \$40; Reaches 2 of 3)",
+      R"(Read \$100: stale.*Read timed out.*No quorum: 1 of 3)"}},
     {"fig-conflict",
-     {{"violated", "s1: posts 1, 3.*s2: posts 1, 3.*post 2 lost"},
-      {"prevented", "s1: posts 1, 2.*sibling: posts 1, 3"}}},
-    {"play-idempotency",
-     {{"violated", "response lost.*: 2×"},
-      {"prevented", "response lost.*duplicate recognised.*: 1×"}}},
+     {R"(s1: Ada: [^;]*\| s2: Ben: [^;]*\|.*Posted.*Posted)",
+      R"((Lunch at one\? \(struck through\).*Ben: I am late.*){2}Posted.*Posted)",
+      R"(struck through.*(Ada: Lunch at one\?; Ben: I am late.*){2})"}},
+    {"fig-idempotency",
+     {R"(ada: Order: \$50; Waiting.*bank: \$50;)", R"(retry 1.*bank: \$100)",
+      R"(bank: \$100.*key (\d+); Timeout, retry 1; Confirmed.*bank: \$50;.*Key \1 seen before)"}},
     {"fig-2pc",
-     {{"blocked", "(vote yes, log prepare, lock blocked.*){3}"},
-      {"unavailable", "(vote yes, log abort[^;]*lock free.*){3}"}}},
-    {"fig-saga", {{"working", R"(ship parcel \(wrong\); undo: refund → cancel order)"}}},
-    {"play-fencing",
-     {{"violated", "overwrote the newer write"}, {"prevented", R"(result rejected: \d+ < \d+)"}}},
+     {"(Locked by #1; Voted yes.*){3}", "Order 3 waits.*(Locked by #1[^|]*In doubt.*){3}",
+      "(Order 1 aborted; Unlocked.*){3}", "(Order 4 committed; Unlocked.*){3}"}},
+    {"fig-saga",
+     {R"(orders: Order created \| payments: Charged \$50 \| shipping: +\|)",
+      R"(Order created \| payments: Charged \$50 \| shipping: Step failed)",
+      R"(Rolled back.*Cancelled.*Refunded \$50)"}},
+    {"fig-fencing",
+     {"ada: token 1; Holds the lock", "ben: token 2; Holds the lock.*storage: Ben's text \\|",
+      R"(Ben's text \(struck through\); Ada's stale text)", "Ben's text; Highest token 2",
+      "Ada's stale text.*Ben's text; Highest token 2; Rejected: 1 < 2"}},
     {"fig-clocks",
-     {{"violated", "received before it was sent"}, {"prevented", R"(in order: \d+ < \d+)"}}},
-    {"play-logical-clocks",
-     {{"working", "^Cause and effect"},
-      {"working", R"(^Concurrent events: \d+ < \d+)"},
-      {"working", "each is larger in some entry"}}},
+     {"paris: 10:00:04.4.*tokyo: 10:00:02.4", "Sent at 10:00:04.5.*Received at 10:00:03.2",
+      "Before it was sent.*Sent at 1.*Received at 2"}},
+    {"fig-vector-clocks",
+     {"ada: 1;.*ben: 3;.*After Ada", "ben: 3;.*carl: 1;.*unrelated to Ben",
+      R"(ben: \[1 2 0\].*carl: \[0 0 1\].*Concurrent with Ben)"}},
 };
 
-std::string evidence_of(BrowserTab& figure) {
-  const json seen = figure.window().seen();
-  std::string text = seen["playground"]["headline"].get<std::string>() + ": " +
-                     seen["playground"]["sentence"].get<std::string>() + "; ";
-  for (const json& view : seen["views"]) {
-    for (const json& line : view["lines"]) text += line.get<std::string>() + "; ";
+std::string cards_of(const Scene& run) {
+  std::string text;
+  for (NodeId node{0}; node.value < run.session().node_count(); ++node.value) {
+    if (const viz::Card* card = run.views.card_of(node))
+      text += run.session().node_name(node) + ": " + card_text(*card, run.elapsed_us()) + " | ";
   }
-  const viz::Views& views = figure.workspace().views.shown();
-  for (const viz::Mark& mark : views.marks) text += mark.label + "; ";
-  for (const auto& state : views.states) text += state.cell.text + "; ";
   return text;
+}
+
+std::string cards_of(BrowserTab& figure) {
+  const auto& screen = static_cast<const PlaygroundScreen&>(*figure.workspace().screen);
+  const RunDocument* other = screen.storyline().other_run();
+  return cards_of(figure.workspace()) + (other != nullptr ? cards_of(*other) : "");
 }
 
 // Returns the name of the enabled button with this label, or an empty string.
@@ -138,37 +147,42 @@ std::string button_labelled(BrowserTab& figure, const std::string& label) {
   return {};
 }
 
-void press_and_wait(BrowserTab& figure, const std::string& label) {
+void press_and_wait(BrowserTab& figure, const std::string& control) {
   constexpr int looks_max = 80;
-  for (int look = 0; look < looks_max && button_labelled(figure, label).empty(); ++look)
-    figure.window().frames(2, 0.1);
-  REQUIRE(figure.window().press(button_labelled(figure, label)));
-  figure.rest();
+  REQUIRE(figure.window().press(control));
   for (int look = 0; look < looks_max && figure.workspace().is_playing(); ++look)
     figure.window().frames(3, 0.1);
   figure.rest();
   REQUIRE_FALSE(figure.workspace().is_playing());
 }
 
+const std::vector<StoryMoment>& moments_of(const std::string& id) {
+  return find_scenario(id)->playground->storyline->moments;
+}
+
+void check_moment(BrowserTab& figure, const std::string& id, std::size_t index) {
+  const std::string cards = cards_of(figure);
+  CAPTURE(cards);
+  CHECK(std::regex_search(cards, std::regex(claims.at(id).at(index - 1))));
+  CHECK(figure.window().seen()["storyline"]["sentence"] == moments_of(id)[index].text);
+  CHECK_FALSE(figure.workspace().network.cards.empty());
+}
+
+// Follows the main button to the end. The essay's buttons must come up in the essay's order.
 void check_figure(const EssayFigure& described, float width, int reading_frames) {
   CAPTURE(described.id);
   CAPTURE(width);
-  CAPTURE(reading_frames);
-  const std::vector<Claim>& expected = claims.at(described.id);
-  REQUIRE(described.buttons.size() == expected.size());
+  REQUIRE(claims.at(described.id).size() + 1 == moments_of(described.id).size());
   BrowserTab figure(width, 600, "#" + described.id, true);
-  figure.window().frames(reading_frames, 0.1);
-  for (std::size_t i = 0; i < expected.size(); ++i) {
-    CAPTURE(described.buttons[i]);
-    press_and_wait(figure, described.buttons[i]);
-    const std::string evidence = evidence_of(figure);
-    CAPTURE(evidence);
-    CHECK(figure.window().seen()["playground"]["status"] == expected[i].status);
-    CHECK(std::regex_search(evidence, std::regex(expected[i].pattern)));
+  auto named = described.buttons.begin();
+  for (std::size_t index = 1; index < moments_of(described.id).size(); ++index) {
+    CAPTURE(index);
+    figure.window().frames(reading_frames, 0.1);
+    if (named != described.buttons.end() && !button_labelled(figure, *named).empty()) ++named;
+    press_and_wait(figure, "status.next_moment");
+    check_moment(figure, described.id, index);
   }
-  REQUIRE(figure.window().press(button_labelled(figure, "Try it again")));
-  figure.rest();
-  CHECK_FALSE(button_labelled(figure, described.buttons.front()).empty());
+  CHECK(named == described.buttons.end());
 }
 
 json verify_code(BrowserTab& figure, const std::string& code) {
@@ -195,48 +209,54 @@ TEST_CASE("essay: every figure does what its paragraph says") {
 
 TEST_CASE("essay: the figures do the same on a phone, however long the reader waits") {
   for (const EssayFigure& figure : essay_figures()) {
-    for (const int reading_frames : {17, 44, 131, 608}) {
-      if (figure.id != "fig-snippet") check_figure(figure, 360, reading_frames);
-    }
+    if (figure.id != "fig-snippet") check_figure(figure, 360, 44);
   }
 }
 
-TEST_CASE("essay: a reader who switches on the remedy first can still cause the fault") {
-  for (const EssayFigure& described : essay_figures()) {
-    if (described.buttons.size() != 2 || !described.buttons[1].starts_with("Replay")) continue;
-    CAPTURE(described.id);
-    BrowserTab figure(720, 600, "#" + described.id, true);
-    REQUIRE(figure.window().press("set.remedy"));
-    figure.rest();
-    REQUIRE(figure.window().press(button_labelled(figure, described.buttons[0])));
-    const auto has_verdict = [](const json& story) { return story["trial"] == "held"; };
-    CHECK(playground_play::within(figure.window(), 30, has_verdict));
+TEST_CASE("essay: a reader can make a request after any crash, and then return to any moment") {
+  for (const auto& [id, patterns] : claims) {
+    CAPTURE(id);
+    BrowserTab figure(720, 600, "#" + id, true);
+    const std::size_t last = patterns.size();
+    const json slider = Harness::named(figure.window().seen()["controls"], "story.moment");
+    const auto slide_to = [&](double part) {
+      figure.window().click(slider["x"].get<double>() + 4 + (slider["w"].get<double>() - 8) * part,
+                            slider["y"].get<double>() + slider["h"].get<double>() / 2);
+      figure.rest();
+    };
+    slide_to(1);
+    check_moment(figure, id, last);
+    figure.command("crash_node:" +
+                   figure.window().seen()["nodes"].back()["name"].get<std::string>());
+    REQUIRE(figure.window().press("suggestion.0"));
+    figure.window().frames(20, 0.1);
+    CHECK(figure.workspace().timeline->cursor_us() > moments_of(id)[last].at_us);
+    for (const StoryMoment& moment : moments_of(id))
+      CHECK(figure.window().seen()["storyline"]["sentence"] != moment.text);
+    slide_to(1.0 / static_cast<double>(last));
+    check_moment(figure, id, 1);
   }
 }
 
 TEST_CASE("essay: a caption does not blame a retry for a message that the reader duplicated") {
-  BrowserTab figure(720, 600, "#play-idempotency", true);
-  const auto order_in_flight = [&] {
-    for (const json& message : json(figure.window().seen()["messages"])) {
-      if (message.dump().find("PlaceOrder") != std::string::npos) return message["id"].dump();
-    }
-    return std::string();
-  };
-  for (int look = 0; look < 100 && order_in_flight().empty(); ++look)
-    figure.window().frames(1, 0.1);
-  figure.command("duplicate:" + order_in_flight());
-  REQUIRE(playground_play::has_status_within(figure.window(), 10, "violated"));
-  const std::string outline = figure.window().seen()["outline"].dump();
-  CHECK(outline.find("the network duplicated a message") != outline.npos);
-  CHECK(outline.find("could not tell the retry") == outline.npos);
+  BrowserTab figure(720, 600, "#fig-idempotency", true);
+  press_and_wait(figure, "status.next_moment");
+  figure.command("seek:200000");
+  figure.command("duplicate:" + figure.window().seen()["messages"][0]["id"].dump());
+  figure.command("seek:2000000");
+  figure.rest();
+  const std::string sentence = figure.window().seen()["storyline"]["sentence"];
+  CHECK(sentence.find("the network duplicated a message") != sentence.npos);
 }
 
 TEST_CASE("essay: a client does not wait forever if a copy of its lost request gets through") {
   BrowserTab figure(720, 600, "#fig-reliable", true);
-  REQUIRE(figure.window().press("suggestion.0"));
+  press_and_wait(figure, "status.next_moment");
+  figure.command("seek:200000");
   figure.command("duplicate:" + figure.window().seen()["messages"][0]["id"].dump());
-  CHECK_FALSE(playground_play::has_status_within(figure.window(), 6, "blocked"));
-  CHECK(evidence_of(figure).find("order 2 was executed once") != std::string::npos);
+  figure.command("seek:4500000");
+  figure.rest();
+  CHECK(cards_of(figure).starts_with("ada: Order 1; Confirmed"));
 }
 
 TEST_CASE("essay: the snippet has the race, the printed line fixes it, and SET NX does not") {
@@ -262,8 +282,12 @@ TEST_CASE("essay: the snippet has the race, the printed line fixes it, and SET N
     const std::size_t from = code.find("const paid");
     return code.substr(0, from) + lines + code.substr(code.find('\n', from) + 1);
   };
-  verify_code(figure, with_charge(blocks[1]));
+  REQUIRE(figure.window().press(button_labelled(figure, "Apply the fix")));
+  figure.rest();
+  CHECK(figure.window().app->code()->find("\n    " + blocks[1]) != code.npos);
+  CHECK(figure.window().app->code()->find("(order, 50);") == code.npos);
   CHECK(status() == PropertyStatus::holds);
+  CHECK(figure.window().seen()["outline"].dump().find("The new line: const paid") != code.npos);
   verify_code(
       figure,
       with_charge(

@@ -77,6 +77,20 @@ TEST_CASE("first release: a link opens where one looked, and its run is reproduc
   FAIL("there is no such link");
 }
 
+TEST_CASE("first release: a link to a figure that the library has replaced shows the same run") {
+  std::istringstream lines(released("figure_links.txt"));
+  int count = 0;
+  for (std::string link; lines >> link; ++count) {
+    Harness window;
+    CHECK(window.app->open_address(link));
+    window.frames(20);
+    const std::string toast = window.seen()["toast"];
+    CHECK_MESSAGE(toast.starts_with("Reproduced"), window.seen()["scenario"]["id"], toast);
+    CHECK_FALSE(window.seen()["playground"]["goals"].empty());
+  }
+  CHECK(count == 14);
+}
+
 TEST_CASE("first release: every command is known") {
   Harness window;
   const auto answer = [&](const std::string& command) {

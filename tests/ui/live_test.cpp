@@ -172,15 +172,18 @@ TEST_CASE("playgrounds: switching fencing on keeps the pause and stops the stale
   REQUIRE(within(window, 14, is_at_violation));
   const std::int64_t violation_us = time_of(window);
   REQUIRE(window.press("set.fencing"));
-  play_for(window, 3);
+  play_for(window, 1);
+  CHECK(window.seen()["playing"] == true);
+  CHECK(time_of(window) < violation_us);  // the visitor sees the pause again
+  play_for(window, 10);
   const json state = window.seen();
-  CHECK(state["playing"] == true);
-  CHECK(time_of(window) > violation_us);
+  CHECK(state["playground"]["status"] == "prevented");
+  CHECK(time_of(window) >= violation_us);
   CHECK(mentions(state["live"]["feed"], "is paused"));
   CHECK(Harness::named(state["properties"], "no_stale_write")["standing"] != "violated");
   CHECK(state["branches"].size() == 1);
   window.app->command("undo");
-  window.frames(3);
+  play_for(window, 10);
   CHECK(Harness::named(window.seen()["properties"], "no_stale_write")["standing"] == "violated");
 }
 

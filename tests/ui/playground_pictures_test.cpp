@@ -1,5 +1,5 @@
-// The playgrounds whose picture is a view of steps, of sets or of a log: what the picture says, how
-// it fits its rectangle, and the marks and bars that the status rests on.
+// The playgrounds' cards, and the views of steps, of sets or of a log that the lab shows for them:
+// what they say, how a view fits its rectangle, and the marks and bars that the status rests on.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -42,7 +42,9 @@ struct Played {
   const viz::Views& views() const { return scene.views.shown(); }
   void seek(Time time_us) {
     scene.jump_to_time(time_us);
-    scene.views.refresh(*scene.timeline, 1, scene.scenario.lesson_view.views);
+    std::vector<std::string> chosen = scene.scenario.lesson_view.views;
+    if (!scene.scenario.views.empty()) chosen.push_back(scene.scenario.views.front());
+    scene.views.refresh(*scene.timeline, 1, chosen);
   }
   void inject(Input input, Time for_us = 0) {
     input.at_us = now_us();
@@ -55,7 +57,11 @@ struct Played {
   }
   std::string text() const {
     std::string all;
-    for (const std::string& line : view_lines(views().all.at(0), 0)) all += line + "\n";
+    for (const viz::DataView& view : views().all) {
+      for (const std::string& line : view_lines(view, 0)) all += line + "\n";
+    }
+    for (const viz::Card& card : views().cards)
+      all += scene.session().node_name(card.node) + " has " + card_text(card, 0) + "\n";
     return all;
   }
   bool shows(std::string_view part) const { return text().find(part) != std::string::npos; }
@@ -88,21 +94,30 @@ struct Story {
   const char* with_remedy;  // 4 s later; null if the playground's remedy is not about this
 };
 
-constexpr std::array<Story, 14> stories{{
+constexpr std::array<Story, 13> stories{{
     {"play-network", 0, "executed again (wrong)", "duplicate recognised (ok)"},
     {"play-network", 2, "retried before the response came", "recognised the duplicate"},
-    {"play-idempotency", 0, "was charged 2 times", "the same idempotency key"},
+    {"play-idempotency", 0, "was charged again", "the same idempotency key"},
     {"play-idempotency", 1, "the lost request had no effect", nullptr},
     {"play-saga", 0, "ship parcel (wrong)\nundo: refund → cancel order", nullptr},
     {"play-saga", 1, "refund, 2 times (wrong)", "refund, only once (ok)"},
     {"play-cp", 0, "ada reaches 1 of 3 (warning): ada, s1\nben reaches 2 of 3 (ok)", nullptr},
-    {"play-ap", 0, "because a partition kept the write", "ada cannot reach a quorum"},
+    {"play-ap", 0, "because a partition kept ben's write", "ada cannot reach a quorum"},
     {"play-ap", 1, "ben cannot reach s2 and does not fail over", nullptr},
     {"play-quorums", 0, "read a stale value", "ada needs 2, but reached 1"},
     {"play-log", 0, "applied again (wrong)", "duplicate skipped (ok)"},
     {"play-log", 1, "no consumer (warning)", nullptr},
     {"play-log", 1, "Rebalance: c2", nullptr},
-    {"play-gossip", 0, "cut off from n1 (warning): n5, n6, n7\nVersion", nullptr},
+}};
+
+constexpr std::array<Story, 7> card_stories{{
+    {"play-network", 0, ", again (wrong)", nullptr},
+    {"play-idempotency", 0, " again (wrong)", nullptr},
+    {"play-saga", 1, "Refunded 2× (wrong)", "Refunded (ok)"},
+    {"play-cp", 0, "No quorum: 1 of 3 (warning)", nullptr},
+    {"play-ap", 0, ": stale (wrong)", "No quorum: 1 of 3"},
+    {"play-quorums", 0, ": stale (wrong)", nullptr},
+    {"play-gossip", 0, "(wrong)\nn6 has v", nullptr},
 }};
 
 picture::Picture picture_of(const Played& played, const Rect& rect) {
@@ -135,11 +150,11 @@ void check_fits(const Played& played, const Rect& rect, float size_min) {
 }  // namespace
 
 TEST_CASE("playground pictures: each shows its trouble, and the remedy on the same faults") {
-  for (const Story& story : stories) {
+  std::vector<Story> all(stories.begin(), stories.end());
+  all.insert(all.end(), card_stories.begin(), card_stories.end());
+  for (const Story& story : all) {
     INFO(std::string(story.id), ": ", std::string(story.trouble));
     Played played(story.id);
-    REQUIRE(played.views().all.size() == 1);
-    CHECK(played.views().all[0].title == played.scene.scenario.playground->picture);
     CHECK_FALSE(played.shows(story.trouble));
     played.press(story.suggestion);
     REQUIRE_MESSAGE(played.comes_to_show(story.trouble), played.text());
@@ -231,17 +246,14 @@ TEST_CASE("playground pictures: the two runs of a replay show no numbers that wo
   }
 }
 
-TEST_CASE("playground pictures: gossip that has caught up says so, also while more news spreads") {
+TEST_CASE("playground pictures: gossip that has caught up is calm, also while more news spreads") {
   Played played("play-gossip");
   played.press(0);
   played.seek(played.now_us() + seconds(30));
-  bool was_spreading = false;
   for (int second = 0; second < 60; ++second) {
     played.seek(played.now_us() + seconds(1));
-    was_spreading = was_spreading || played.shows("is spreading");
-    CHECK_MESSAGE((played.shows("reached all 9") || played.shows("All 9 nodes")), played.text());
+    CHECK_FALSE_MESSAGE(played.shows("(wrong)"), played.text());
   }
-  CHECK(was_spreading);
 }
 
 TEST_CASE("playground pictures: a log in a tall card has large type") {

@@ -28,7 +28,7 @@ TEST_CASE("remedy replay: a harmless fault with the remedy on does not meet the 
 }
 
 TEST_CASE(
-    "remedy replay: a replay keeps both outcomes on the screen, names the price, and can be "
+    "remedy replay: a replay stops with both outcomes on the screen, names the price, and can be "
     "undone") {
   Harness window(1366, 768);
   open(window, "play-fencing");
@@ -46,14 +46,14 @@ TEST_CASE(
   CHECK(window.seen()["playing"] == false);
   CHECK(Harness::named(window.seen()["controls"], "suggestion.0") == suggestion);
 
+  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.without").is_null());
+  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.with").is_null());
   press(window, "status.continue");
   play_for(window, 20);
   CHECK(story_of(window)["status"] == "working");
-  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.without").is_null());
-  CHECK_FALSE(Harness::named(window.seen()["controls"], "outcome.with").is_null());
+  CHECK(Harness::named(window.seen()["controls"], "outcome.without").is_null());
   window.app->command("undo");
-  window.frames(5);
-  CHECK(story_of(window)["status"] == "violated");
+  CHECK(has_status_within(window, 14, "violated"));
   CHECK(story_of(window)["trial"] == "");
 }
 

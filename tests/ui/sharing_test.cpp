@@ -244,7 +244,7 @@ TEST_CASE("sharing: a figure of the lab verifies again, and opens the counterexa
   CHECK(figure.workspace().found_from() == 0);
   figure.command("end");
   figure.rest();
-  CHECK(figure.window().seen()["outline"].dump().find("Violated") != link.npos);
+  CHECK(figure.window().seen()["outline"].dump().find("Failure at") != link.npos);
 }
 
 TEST_CASE("sharing: no value in a link's view can break a screen") {
@@ -370,6 +370,33 @@ TEST_CASE("figure: its main button leads to the remedy's verdict at every width"
     figure.rest();
     CHECK(playground_play::met_count(figure.window()) == 0);
   }
+}
+
+TEST_CASE("figure: it starts before its author's faults, and plays them with the author's text") {
+  BrowserTab author(1366, 768, "#play-raft");
+  playground_play::play_for(author.window(), 3);
+  author.command("crash_node:s2");
+  playground_play::play_for(author.window(), 6);
+  author.command("toggle_play");
+  const nlohmann::json shared_us = author.window().seen()["time_us"];
+  const std::string title = "<b>Our outage</b> & {}";
+  REQUIRE(author.window().press("share"));
+  author.window().frames(3);
+  REQUIRE(author.window().enter("share.title", title));
+  REQUIRE(author.window().enter("share.caption", "Watch s2."));
+  const std::string link = author.workspace().shared_link;
+
+  const OtherBrowser other;
+  BrowserTab figure(720, 600, link, true);
+  figure.rest();
+  CHECK(figure.window().node("s2")["condition"] == "up");
+  const std::string drawn = picture::to_svg(figure.workspace().draw_figure(720));
+  CHECK(has(drawn, ">&lt;b&gt;Our outage&lt;/b&gt; &amp; {}<"));
+  CHECK(has(drawn, ">Watch s2.<"));
+  REQUIRE(figure.window().press("status.story"));
+  playground_play::play_for(figure.window(), 12);
+  CHECK(figure.window().seen()["time_us"] == shared_us);
+  CHECK(figure.window().node("s2")["condition"] == "down");
 }
 
 TEST_CASE("figure: the HTML escapes the title, and names the theme and the still picture") {

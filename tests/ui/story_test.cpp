@@ -82,7 +82,7 @@ TEST_CASE("story: a second violation is reported, and pauses the run again") {
   REQUIRE(has_status_within(window, 10, "recovered"));
   press(window, "suggestion.0");
   REQUIRE(has_status_within(window, 10, "violated"));
-  CHECK(story_of(window)["headline"] == "Violated again");
+  CHECK(story_of(window)["headline"] == "Charged $74 again at 34.3 s");
   CHECK(window.seen()["live"]["at_violation"] == true);
 }
 
@@ -219,7 +219,7 @@ TEST_CASE("story: after a new fault, only a later request shows a recovery") {
 TEST_CASE("story: a compensation counts, whichever way the saga comes to it") {
   for (const auto& commands :
        {std::vector{"parameter:style=choreographed", "request:shipping,refuse_next"},
-        std::vector{"crash_node:shipping"}, std::vector{"suggestion:1"}}) {
+        std::vector{"suggestion:1"}}) {
     Harness window(1366, 768);
     open(window, "play-saga");
     for (const char* command : commands) {
@@ -230,6 +230,16 @@ TEST_CASE("story: a compensation counts, whichever way the saga comes to it") {
         within(window, 25, [](const json& story) { return story["goals"][0]["met"] == true; }),
         std::string(commands.front()));
   }
+}
+
+TEST_CASE("story: a compensation counts only when a step has been undone") {
+  Harness window(1366, 768);
+  open(window, "play-saga");
+  const auto is_met = [](const json& story) { return story["goals"][0]["met"] == true; };
+  window.app->command("crash_node:shipping");
+  CHECK_FALSE(within(window, 25, is_met));
+  window.app->command("restart_node:shipping");
+  CHECK(within(window, 25, is_met));
 }
 
 TEST_CASE("story: a request that merely waits has not timed out") {

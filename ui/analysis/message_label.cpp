@@ -113,6 +113,10 @@ std::string singular(std::string name) {
   return name.substr(0, name.size() - 1);
 }
 
+bool is_fencing_token(const Row& field) {
+  return field.hint == Hint::token && field.name != "key" && field.name != "nonce";
+}
+
 MessageLabel describe_message(std::string_view type, const Row& content) {
   // First what two messages of one name differ in most, a yes or no. Places in a log matter less
   // than what is put there, and of a dated message a second term less than the first.
@@ -130,7 +134,7 @@ MessageLabel describe_message(std::string_view type, const Row& content) {
   for (const int now : {0, 1, 2}) {
     for (const Row& field : content.children) {
       if (rank(field) != now) continue;
-      if (field.hint == Hint::token && label.token == 0) label.token = field.number;
+      if (is_fencing_token(field) && label.token == 0) label.token = field.number;
       std::string part = part_of(field, dated);
       const bool said = std::find(parts.begin(), parts.end(), part) != parts.end();
       if (!part.empty() && !said) parts.push_back(std::move(part));

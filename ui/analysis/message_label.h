@@ -20,6 +20,9 @@ struct MessageLabel {
   std::string text(std::size_t count = parts_max) const;
 };
 
+// Idempotency keys and nonces are stored as tokens too, but only a fencing token gets a hexagon.
+bool is_fencing_token(const Row& field);
+
 // Fields that are zero or empty are left out.
 MessageLabel describe_message(std::string_view type, const Row& content);
 // The whole label. Without a type, it lists only the fields.

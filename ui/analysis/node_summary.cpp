@@ -185,7 +185,7 @@ void read_node(const NodeView& seen, NodeShown& node) {
   std::vector<std::pair<std::string, std::int64_t>> places;
   for_each_leaf(seen.state, {}, false, [&](const std::string& name, const Row& row, bool) {
     const bool held = name != "next";  // not the counter from which a node hands out tokens
-    if (row.hint == Hint::token && !node.token && row.number != 0 && held)
+    if (is_fencing_token(row) && !node.token && row.number != 0 && held)
       node.token = Badge{name, row.number};
     if (row.hint == Hint::epoch && !node.epoch && row.number != 0)
       node.epoch = Badge{name, row.number};

@@ -35,6 +35,27 @@ std::string heading_of(const viz::DataView& view, const viz::Row& row, std::size
   return headed ? view.columns[cell + 1] + " " : "";
 }
 
+std::string shown_name(const ShownNames& names, const std::string& text) {
+  const auto name = names.find(text);
+  return name == names.end() ? text : translated_view_text(name->second);
+}
+
+Phrase with_shown_names(const Phrase& source, const ShownNames& names) {
+  if (names.contains(source.english())) return shown_name(names, source.english());
+  std::vector<Phrase> arguments;
+  for (const Phrase& argument : source.arguments())
+    arguments.push_back(with_shown_names(argument, names));
+  return {source.kind(), source.text(), std::move(arguments)};
+}
+
+// More digits would flicker while the run plays.
+std::string running_duration(Time duration_us) {
+  if (duration_us >= hours(2)) return std::to_string((duration_us + minutes(30)) / hours(1)) + " h";
+  if (duration_us >= seconds(1)) duration_us = (duration_us + 50'000) / 100'000 * 100'000;
+  if (duration_us >= milliseconds(1)) duration_us = duration_us / 1'000 * 1'000;
+  return without_zeros(duration_text(duration_us));
+}
+
 }  // namespace
 
 std::vector<std::string*> texts_of(viz::Views& views) {
@@ -50,30 +71,39 @@ std::vector<std::string*> texts_of(viz::Views& views) {
       for (viz::Cell& cell : row.cells) texts.push_back(&cell.text);
     }
   }
+  for (viz::Card& card : views.cards) {
+    if (card.value) texts.push_back(&card.value->text);
+    for (viz::Cell& item : card.items) texts.push_back(&item.text);
+  }
   for (viz::NodeState& state : views.states) texts.push_back(&state.cell.text);
   for (viz::Mark& mark : views.marks) texts.insert(texts.end(), {&mark.label, &mark.sentence});
   for (viz::Bar& bar : views.bars) texts.insert(texts.end(), {&bar.label, &bar.sentence});
   return texts;
 }
 
-void translate_views(viz::Views& views) {
+void translate_views(viz::Views& views, const ShownNames& names) {
   std::map<std::string, const Phrase*> sources;
   for (const Phrase& source : views.phrases) sources.emplace(source.english(), &source);
   for (std::string* text : texts_of(views)) {
     const auto source = sources.find(*text);
-    *text = source != sources.end() ? translated(*source->second) : translated_view_text(*text);
+    if (source != sources.end())
+      *text = translated(with_shown_names(*source->second, names));
+    else
+      *text = names.contains(*text) ? shown_name(names, *text) : translated_view_text(*text);
   }
 }
 
 void RunViews::refresh(const Timeline& timeline, std::uint64_t generation,
-                       const std::vector<std::string>& chosen) {
+                       const std::vector<std::string>& chosen, const ShownNames& names) {
   const std::tuple run{generation, timeline.branch(), timeline.head().setup().script.size()};
   const std::tuple moment{timeline.cursor_step(), static_cast<int>(language()), has_translations()};
   const std::vector<AppliedInput>& inputs = timeline.journal().inputs();
   if (std::exchange(inputs_seen_, inputs.size()) != inputs.size() || run != run_)
     faults_ = fault_spans(inputs);
-  const bool stale = std::exchange(plotted_changed_, false) || run != run_ || chosen != chosen_;
+  const bool stale =
+      std::exchange(plotted_changed_, false) || run != run_ || chosen != chosen_ || names != names_;
   if (stale) chosen_ = chosen;
+  if (stale) names_ = names;
   if (stale) history_.clear();
   if (stale)
     initial_states_ = makes_state_tables ? node_states(*timeline.at(0)) : std::vector<Row>();
@@ -99,7 +129,14 @@ void RunViews::compute(const Timeline& timeline, const std::vector<std::string>&
     if (view.kind != viz::Kind::plot) continue;
     for (const viz::Row& row : view.rows) series_[i].emplace_back(view.title, row.label);
   }
-  if (language() != Language::english) translate_views(shown_);
+  const bool has_cards = !shown_.cards.empty();
+  if (has_cards && !names_.empty())
+    translate_views(shown_, names_);
+  else if (language() != Language::english)
+    translate_views(shown_);
+  node_titles_.clear();
+  for (NodeId node{0}; has_cards && node.value < timeline.session().node_count(); ++node.value)
+    node_titles_.push_back(shown_name(names_, timeline.session().node_name(node)));
   for (const PlottedValue& value : plotted_) {
     for (std::size_t i = 0; i < reader_plot_count_; ++i) {
       if (series_[i].front().first == value.plot_key()) shown_.all[i].title = value.title();
@@ -136,6 +173,12 @@ std::optional<std::size_t> RunViews::index_of(std::string_view title) const {
 
 bool RunViews::is_leader(NodeId node) const {
   return std::find(shown_.leaders.begin(), shown_.leaders.end(), node) != shown_.leaders.end();
+}
+
+const viz::Card* RunViews::card_of(NodeId node) const {
+  const auto found = std::find_if(shown_.cards.begin(), shown_.cards.end(),
+                                  [&](const viz::Card& card) { return card.node == node; });
+  return found == shown_.cards.end() ? nullptr : &*found;
 }
 
 const viz::Cell* RunViews::state_of(NodeId node) const {
@@ -177,12 +220,9 @@ std::string cell_text(const viz::Cell& cell, Time elapsed_us) {
     case Kind::token:
       return std::to_string(value);
     case Kind::countdown:
-      if (value == 0) return std::string(t("expired"));
-      if (value >= hours(2)) return std::to_string((value + minutes(30)) / hours(1)) + " h";
-      // More digits would flicker while the run plays.
-      return without_zeros(duration_text(value >= seconds(1) ? (value + 50'000) / 100'000 * 100'000
-                                         : value >= milliseconds(1) ? value / 1'000 * 1'000
-                                                                    : value));
+      return value == 0 ? std::string(t("expired")) : running_duration(value);
+    case Kind::stopwatch:
+      return running_duration(value);
     case Kind::vector: {
       std::string text = "[";
       for (const std::int64_t count : cell.counts)
@@ -196,9 +236,30 @@ std::string cell_text(const viz::Cell& cell, Time elapsed_us) {
     case Kind::text:
     case Kind::bar:
     case Kind::entry:
+    case Kind::removed:
       break;
   }
   return cell.text;
+}
+
+std::string item_text(const viz::Cell& item, Time elapsed_us) {
+  const std::string value = cell_text(item, elapsed_us);
+  if (item.kind == viz::Cell::Kind::bar && value.empty())
+    return t("{} of {}", {item.value, item.total});
+  return item.text.empty() || item.text == value ? value : item.text + " " + value;
+}
+
+std::string card_text(const viz::Card& card, Time elapsed_us) {
+  std::string line;
+  const auto append = [&](const viz::Cell& cell) {
+    std::string part = item_text(cell, elapsed_us);
+    if (cell.kind == viz::Cell::Kind::removed) part = t("{} (struck through)", {part});
+    if (!part.empty()) line += (line.empty() ? "" : "; ") + with_status_word(part, cell.status);
+  };
+  if (card.token != 0) append(t("token {}", {card.token}));
+  if (card.value) append(*card.value);
+  for (const viz::Cell& item : card.items) append(item);
+  return line;
 }
 
 std::string vector_order_text(const viz::Cell& a, const viz::Cell& b) {

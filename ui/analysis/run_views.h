@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -21,11 +22,14 @@ struct EventPair {
   EventIndex second = no_event;
 };
 
+// A story's own words, in place of a node's name, a value or a whole text on a card.
+using ShownNames = std::map<std::string, std::string>;
+
 class RunViews {
  public:
   // Recomputes the views when the run has moved, and lets the plots catch up by one frame's work.
   void refresh(const Timeline& timeline, std::uint64_t generation,
-               const std::vector<std::string>& chosen);
+               const std::vector<std::string>& chosen, const ShownNames& names = {});
   bool makes_state_tables = false;  // for a protocol without views; set by the caller
   bool catching_up() const { return catching_up_; }
   // How far the plots are known.
@@ -36,6 +40,12 @@ class RunViews {
   // Where the view with this English title is in shown().all.
   std::optional<std::size_t> index_of(std::string_view title) const;
   bool is_leader(NodeId node) const;
+  // Null if the node has no card.
+  const viz::Card* card_of(NodeId node) const;
+  // The name on the node's card. Requires: the run has cards.
+  const std::string& title_of(NodeId node) const {
+    return node_titles_[static_cast<std::size_t>(node.value)];
+  }
   // What the protocol wants drawn in the node; null if it leaves that to the window.
   const viz::Cell* state_of(NodeId node) const;
   // The protocol's logical timestamp of an event; null if it has none.
@@ -65,6 +75,8 @@ class RunViews {
 
   std::vector<PlottedValue> plotted_;
   std::vector<std::string> chosen_;
+  ShownNames names_;
+  std::vector<std::string> node_titles_;
   bool plotted_changed_ = false;
   std::size_t reader_plot_count_ = 0;
   std::vector<std::vector<PlotHistory::Key>> series_;  // by view and row; empty except for plots
@@ -86,10 +98,13 @@ inline bool is_verdict(const viz::Mark& mark) {
 
 // Every text of the views that a translation could replace.
 std::vector<std::string*> texts_of(viz::Views& views);
-void translate_views(viz::Views& views);
+void translate_views(viz::Views& views, const ShownNames& names = {});
 
 // A cell as it is read aloud or written in a table, `elapsed_us` after the last step.
 std::string cell_text(const viz::Cell& cell, Time elapsed_us);
+// An item of a card with its label, and the whole card as one line for screen readers.
+std::string item_text(const viz::Cell& item, Time elapsed_us);
+std::string card_text(const viz::Card& card, Time elapsed_us);
 // How two vector clocks are ordered, in a sentence. Requires: they have the same size.
 std::string vector_order_text(const viz::Cell& a, const viz::Cell& b);
 // A value on a plot's axis, with its unit.

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 
+#include "ui/diagrams/network/drawing.h"
 #include "ui/diagrams/views/stage.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -15,6 +16,7 @@ namespace {
 struct Thumbnail {
   RunDocument run;
   SpaceTimeDrawing diagram;
+  NetworkDrawing network;
 };
 
 // Plays the first suggestion for some seconds, or until just after a violation.
@@ -39,6 +41,10 @@ std::unique_ptr<Thumbnail> make_thumbnail(const Scenario& playground) {
 
 }  // namespace
 
+bool has_second_picture(const Scene& scene) {
+  return !scene.scenario.playground->picture.empty() || scene.views.shown().cards.empty();
+}
+
 bool pictures_diagram(const Scene& scene) {
   if (scene.views.index_of(error_view_title)) return false;
   const std::string& picture = scene.scenario.playground->picture;
@@ -46,7 +52,7 @@ bool pictures_diagram(const Scene& scene) {
 }
 
 const viz::DataView* pictured_view(const Scene& scene) {
-  if (pictures_diagram(scene) || scene.views.empty()) return nullptr;
+  if (pictures_diagram(scene) || scene.views.empty() || !has_second_picture(scene)) return nullptr;
   const std::string& title = scene.scenario.playground->picture;
   const std::size_t index = scene.views.index_of(title).value_or(0);
   return &scene.views.shown().all[index];
@@ -62,7 +68,7 @@ std::string picture_title(const Scene& scene) {
     case DiagramAxis::true_time:
       break;
   }
-  return std::string(t("The last few seconds"));
+  return std::string(scene.has_storyline() ? t("Events and messages") : t("The last few seconds"));
 }
 
 Period recent_period(const Scene& scene, float width) {
@@ -71,6 +77,12 @@ Period recent_period(const Scene& scene, float width) {
       has_stamps ? std::clamp(width / px(90), 6.f, 11.f) : std::clamp(width / px(60), 11.f, 15.f);
   const auto span_us =
       static_cast<Time>(seconds * static_cast<float>(playback_second_us(scene.scenario)));
+  if (scene.has_storyline()) {  // a scene is short, and its diagram stands still
+    Time last_us = scene.timeline->cursor_us();
+    for (const StoryMoment& moment : scene.scenario.playground->storyline->moments)
+      last_us = std::max(last_us, moment.at_us);
+    return {std::max<Time>(0, last_us - span_us), last_us};
+  }
   const Time to_us = std::max(span_us, scene.timeline->cursor_us() + span_us / 12);
   return {to_us - span_us, to_us};
 }
@@ -93,6 +105,20 @@ void draw_playground_thumbnail(const Scenario& playground, const Rect& rect) {
   const Zoom to_fit(std::min(rect.w / px(330), rect.h / px(150)));
   const Surface surface = ImGui::GetWindowDrawList();
   surface.clip(rect);
+  if (!has_second_picture(run)) {
+    NetworkDrawing& network = thumbnail->network;
+    network.alone = network.bare = network.is_calm = true;
+    run.moment.labels.clear();
+    constexpr float factor_min = 0.6f;
+    for (const float factor : {0.8f, 0.7f, factor_min}) {  // the first at which the cards fit
+      const Zoom smaller(factor);
+      network.arrange(run, rect, run.network, false);
+      if (run.network.cards.empty() && factor > factor_min) continue;
+      network.draw(run, surface, run.network);
+      break;
+    }
+    return surface.unclip();
+  }
   // A plot finds its history by its address, so it cannot be copied.
   if (const viz::DataView* view = pictured_view(run);
       view != nullptr && view->kind != viz::Kind::plot) {

@@ -16,6 +16,8 @@ struct Period {
 };
 
 // The scene must be a playground in each of these.
+// A playground with cards has a picture below its network only if it names one.
+bool has_second_picture(const Scene& scene);
 bool pictures_diagram(const Scene& scene);
 // Null if the picture is the diagram, or if the run has no such view.
 const viz::DataView* pictured_view(const Scene& scene);

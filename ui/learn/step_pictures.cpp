@@ -65,7 +65,7 @@ ThemedPicture network_picture(Scene& scene) {
 }
 
 ThemedPicture views_picture(const Scene& scene) {
-  const Time elapsed_us = std::max<Time>(0, scene.timeline->cursor_us() - scene.session().now_us());
+  const Time elapsed_us = scene.elapsed_us();
   std::string description;
   std::vector<const viz::DataView*> views;
   for (const viz::DataView& view : scene.views.shown().all) {

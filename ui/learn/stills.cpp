@@ -37,6 +37,14 @@ Status play_to_outcome(App& app) {
                                ? static_cast<const PlaygroundScreen*>(workspace.screen.get())
                                : nullptr;
   if (playground == nullptr) workspace.command("verify", {});
+  if (workspace.has_storyline()) {
+    while (playground != nullptr && playground->storyline().next(workspace)) {
+      workspace.command("next_move", {});
+      workspace.finish_seek();
+    }
+    workspace.advance(0);
+    return Done{};
+  }
   for (int frame = 0; frame < frames_max; ++frame) {
     workspace.advance(0.1);
     const bool continues =

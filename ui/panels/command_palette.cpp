@@ -175,8 +175,10 @@ void query_field(Workspace& workspace, PaletteState& state, const Rect& r) {
   if (state.frames <= 2) ImGui::SetKeyboardFocusHere();
   keep_early(state);
   const std::string hint(t("Command, experiment, parameter, node"));
+  ImGui::PushID(state.opened_frame);  // a field that is still active would keep its old text
   if (ImGui::InputTextWithHint("##query", hint.c_str(), state.query, sizeof state.query))
     state.chosen = 0;
+  ImGui::PopID();
   ImGui::PopStyleVar();
   ImGui::PopFont();
   workspace.controls.add("palette", r);
@@ -194,9 +196,10 @@ void palette_overlay(Workspace& workspace, PaletteState& state, float width, flo
   const Rect card{std::round((width - w) / 2), std::round(height * 0.12f), w,
                   head + row_h * static_cast<float>(rows) + px(12)};
   begin_region("palette", card, IM_COL32(0, 0, 0, 0), Region::floats);
-  if (ImGui::IsWindowAppearing()) {
+  if (ImGui::IsWindowAppearing() || state.frames == 0) {
     ImGui::SetWindowFocus();
     state = {};
+    state.opened_frame = ImGui::GetFrameCount();
   }
   ++state.frames;
   draw::card(ImGui::GetWindowDrawList(), card, palette().strong_line, palette().panel, px(12));

@@ -46,13 +46,13 @@ bool write_caption(Surface surface, const Rect& rect, const FigureCaption& capti
 
 }  // namespace
 
-FigurePlaces arrange_figure(Scene& scene, const Rect& window, int caption_lines,
+FigurePlaces arrange_figure(Scene& scene, const Rect& window, float caption_lines,
                             int narrow_control_rows) {
   FigurePlaces at;
   at.is_narrow = window.w < px(620);
   const float margin = px(at.is_narrow ? 12 : 14);
-  if (at.is_narrow) caption_lines += window.w < px(340) ? 3 : window.w < px(460) ? 2 : 1;
-  const float caption_height = face(Type::body).line * static_cast<float>(caption_lines);
+  if (at.is_narrow) caption_lines += window.w < px(340) ? 3.f : window.w < px(460) ? 2.f : 1.f;
+  const float caption_height = face(Type::body).line * caption_lines;
   const float row_height = px(at.is_narrow || scene.touch ? 44 : 38);
   const int rows = scene.is_picture ? 0 : at.is_narrow ? narrow_control_rows : 1;
   const float height =

@@ -19,7 +19,7 @@ struct FigurePlaces {
 
 // The caption has room for `caption_lines` in a wide figure, and for more in a narrow one. A saved
 // picture gets no rows of controls. This also sets the scene's places.
-FigurePlaces arrange_figure(Scene& scene, const Rect& window, int caption_lines,
+FigurePlaces arrange_figure(Scene& scene, const Rect& window, float caption_lines,
                             int narrow_control_rows);
 
 struct FigureCaption {

@@ -144,7 +144,7 @@ void clock_rows(const Scene& scene, Column& column, float share, const NodeView&
   };
   ImDrawList* list = ImGui::GetWindowDrawList();
   // The session stands at its last step; clocks have run on since, as far as the cursor.
-  const Time since_us = std::max<Time>(0, scene.timeline->cursor_us() - scene.session().now_us());
+  const Time since_us = scene.elapsed_us();
   const std::string wall = with_decimal_sign(format_wall_clock(view.wall_us + since_us));
   const Rect r = row(t("wall"), wall);
   const Time error_us = view.wall_error_us;

@@ -65,6 +65,7 @@ static bool backdrop(float width, float height) {
 }
 
 void overlays(Workspace& workspace, OverlayState& state, float width, float height) {
+  if (workspace.overlay != Overlay::palette) state.palette.frames = 0;
   if (workspace.overlay == Overlay::none) return;
   workspace.controls.layer = 1;
   const bool outside = backdrop(width, height);
@@ -76,6 +77,7 @@ void overlays(Workspace& workspace, OverlayState& state, float width, float heig
     share_overlay(workspace, state.share, width, height);
   if (outside) workspace.overlay = Overlay::none;
   if (workspace.overlay == Overlay::none) workspace.controls.focus.clear();
+  if (workspace.overlay != Overlay::palette) state.palette.frames = 0;  // it may reopen at once
   workspace.controls.layer = 0;
 }
 

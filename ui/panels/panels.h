@@ -45,6 +45,7 @@ struct PaletteState {
   char query[128] = "";
   LiveSearch search;
   std::size_t chosen = 0;
+  int opened_frame = 0;
   int frames = 0;              // since it was opened
   std::vector<ImWchar> early;  // typed before the field had the keyboard
 };

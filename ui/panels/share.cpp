@@ -83,8 +83,9 @@ std::string figure_html(const Workspace& workspace, const ShareState& state) {
   if (!is_page(workspace.screen->kind()) && !address.is_experiment &&
       find_scenario(workspace.scenario.id) != nullptr)
     query += "&still=" + workspace.scenario.id;
-  const std::string title =
-      workspace.screen_title.empty() ? "Netsplit" : workspace.screen_title + " \u2013 Netsplit";
+  const std::string& own_title = workspace.figure_text.title;
+  const std::string& subject = own_title.empty() ? workspace.screen_title : own_title;
+  const std::string title = subject.empty() ? "Netsplit" : subject + " \u2013 Netsplit";
   return "<iframe src=\"" + xml_escaped(workspace.url_of(query + workspace.shared_link)) +
          "\" title=\"" + xml_escaped(title) + R"(" width="100%" height=")" +
          std::to_string(workspace.screen->figure_height_css()) +
@@ -130,8 +131,25 @@ void choice_row(Workspace& workspace, Column& column, const std::string& name,
   column.skip(8);
 }
 
+// The share link carries both texts, so it is made again after a change.
+void figure_text_fields(Workspace& workspace, ShareState& state, Column& column) {
+  const auto field = [&](const std::string& name, std::string& text, std::string_view hint) {
+    std::string entered;
+    if (text_field(workspace.controls, state.fields, name, column.take(share_row_height(workspace)),
+                   text, entered, Type::body, hint)) {
+      text = std::move(entered);
+      state.previewed.reset();
+      workspace.share();
+    }
+    column.skip(6);
+  };
+  field("share.title", workspace.figure_text.title, t("Title (optional)"));
+  field("share.caption", workspace.figure_text.caption, t("Caption (optional)"));
+}
+
 void figure_part(Workspace& workspace, ShareState& state, Column& column) {
   const bool knows_site = !workspace.url_of("").empty();
+  if (!is_page(workspace.screen->kind())) figure_text_fields(workspace, state, column);
   column.heading(t("HTML for your page"));
   if (knows_site)
     copy_row(workspace, state, column, "share.embed", figure_html(workspace, state));

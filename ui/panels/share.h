@@ -9,6 +9,7 @@
 
 #include "core/report/picture/picture.h"
 #include "ui/panels/challenges.h"
+#include "ui/toolkit/inputs.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -25,6 +26,7 @@ struct ShareState {
   // The part, theme, width, run and step that the preview shows.
   std::optional<std::tuple<SharePart, std::size_t, std::size_t, std::uint64_t, std::uint64_t>>
       previewed;
+  Inputs fields;
   ChallengeMakerState maker;
   float height = 0;  // of the tallest part so far
 };

@@ -71,7 +71,9 @@ class TopBarDrawing {
         toast.is_shown(workspace_.now_s) && !toast.stays && !is_recording_screen();
     const std::string news = has_news ? toast.text() : "";
     left_ = rect_.x + px(4);
-    location({.title = has_news ? news : bar.title.empty() ? "Netsplit" : bar.title});
+    std::string title = bar.title.empty() ? "Netsplit" : bar.title;
+    if (!workspace_.figure_text.title.empty()) title = workspace_.figure_text.title;
+    location({.title = has_news ? news : title});
     if (!has_buttons) return {};
     if (button(workspace_.controls, "figure.restart", restart_rect, restart) &&
         workspace_.host.restart_figure)

@@ -17,7 +17,8 @@ constexpr float cell_sign_css = 16;
 constexpr std::size_t vector_entries_max = 8;
 
 Type type_of(const viz::Cell& cell) {
-  const bool words = cell.kind == Kind::text || cell.kind == Kind::bar;
+  const bool words =
+      cell.kind == Kind::text || cell.kind == Kind::bar || cell.kind == Kind::removed;
   return words ? Type::body : Type::mono;
 }
 
@@ -130,6 +131,9 @@ void draw(Surface surface, const Rect& rect, const viz::Cell& cell, std::string_
     if (cell.kind == Kind::countdown && value == 0) color = ink(cell.status, p.orange);
   }
   if (rest.w > px(8)) draw::text_in(surface, rest, type_of(cell), color, text);
+  if (cell.kind != Kind::removed) return;
+  const float struck = std::min(rest.w, draw::text_width(type_of(cell), text));
+  surface.line({rest.x, middle}, {rest.x + struck, middle}, color, px(1));
 }
 
 void draw_box(Surface surface, const Rect& rect, const viz::Cell& cell, std::string_view text) {

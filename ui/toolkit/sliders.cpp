@@ -6,7 +6,7 @@
 namespace netsplit::ui {
 
 SliderResult notched_slider(Controls& controls, std::string_view name, const Rect& rect,
-                            std::size_t count, std::size_t position) {
+                            std::size_t count, std::size_t position, Notches notches) {
   const Touch touch = touch_area(controls, name, rect);
   const bool released = ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Left);
   const Rect rail{rect.x + px(8), rect.center().y - px(2), rect.w - px(16), px(4)};
@@ -25,6 +25,10 @@ SliderResult notched_slider(Controls& controls, std::string_view name, const Rec
   const float filled = rail.w * static_cast<float>(result.shown) / gaps;
   draw::fill(surface, rail, p.strong_line, px(2));
   draw::fill(surface, {rail.x, rail.y, filled, rail.h}, p.sky, px(2));
+  for (std::size_t i = 0; notches == Notches::drawn && i < count; ++i) {
+    surface.disc({rail.x + rail.w * static_cast<float>(i) / gaps, rail.center().y}, px(4),
+                 i <= result.shown ? p.sky : p.strong_line);
+  }
   const ImVec2 knob{rail.x + filled, rail.center().y};
   surface.disc(knob, px(touch.hovered || touch.held ? 8 : 7), p.sky);
   surface.disc(knob, px(3), p.panel);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string_view>
 
 #include "ui/toolkit/widgets.h"
@@ -13,9 +14,12 @@ struct SliderResult {
   bool chosen = false;    // the drag ended at another position, or Enter moved to the next one
 };
 
+enum class Notches : std::uint8_t { hidden, drawn };
+
 // Requires: position < count.
 SliderResult notched_slider(Controls& controls, std::string_view name, const Rect& rect,
-                            std::size_t count, std::size_t position);
+                            std::size_t count, std::size_t position,
+                            Notches notches = Notches::hidden);
 
 // The switch is at the left end of `rect`, followed by the label. True when it was pressed.
 bool switch_control(Controls& controls, std::string_view name, const Rect& rect, bool on,

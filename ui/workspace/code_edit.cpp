@@ -115,6 +115,22 @@ Status change_code(Workspace& workspace, const std::string& source, CodeChange c
   return Done{};
 }
 
+std::optional<ProposedFix> proposed_fix(const std::string& source) {
+  constexpr std::string_view marker = "// fix: ";
+  const std::size_t comment = source.find(marker);
+  if (comment == source.npos) return std::nullopt;
+  const std::size_t above_end = source.rfind('\n', comment);
+  if (above_end == source.npos || above_end == 0 ||
+      source.find_first_not_of(' ', above_end + 1) != comment)
+    return std::nullopt;
+  const std::size_t above = source.rfind('\n', above_end - 1) + 1;  // npos + 1 is 0
+  const std::size_t code = comment + marker.size();
+  return ProposedFix{source.substr(code, source.find('\n', code) - code),
+                     source.substr(0, above) +
+                         source.substr(above_end + 1, comment - above_end - 1) +
+                         source.substr(code)};
+}
+
 Status write_code(Workspace& workspace, std::string_view what) {
   if (what == "close") {
     if (workspace.stage.has_code_editor) workspace.screen->show_editor(workspace, false);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -30,6 +31,13 @@ enum class CodeChange : std::uint8_t {
 };
 // Errors: what is wrong in the source, or does not fit the run; nothing changes then.
 Status change_code(Workspace& workspace, const std::string& source, CodeChange change);
+
+// A line "// fix: CODE" proposes a replacement for the line above it.
+struct ProposedFix {
+  std::string line;    // the replacement
+  std::string source;  // with the replacement, and without the comment
+};
+std::optional<ProposedFix> proposed_fix(const std::string& source);
 
 // Commands. `code` takes the name of a template, "close", or nothing for the open protocol.
 Status write_code(Workspace& workspace, std::string_view what);

@@ -101,7 +101,7 @@ void Legend::read_run(const Scene& scene) {
     for_each_leaf(session.node(id).state, {}, false,
                   [&](const std::string& name, const Row& row, bool) {
                     // A node shows the first of each.
-                    if (row.hint == Hint::token && !std::exchange(token, true))
+                    if (is_fencing_token(row) && !std::exchange(token, true))
                       add_name(tokens_, name);
                     if (row.hint == Hint::epoch && !std::exchange(epoch, true))
                       add_name(epochs_, name);

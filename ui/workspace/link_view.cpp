@@ -68,8 +68,14 @@ bool restore_sequence_step(Workspace& workspace, LinkView& view) {
     (void)actions::show_every_message(workspace, "on");
     return false;
   }
-  const std::optional<std::int64_t> row = take_number(view, "row");
-  if (row && *row < std::ssize(sequence.explanation->steps))
+  const std::vector<ExplainedStep>& steps = sequence.explanation->steps;
+  std::optional<std::int64_t> row = take_number(view, "row");
+  if (!row && workspace.is_figure && sequence.row >= steps.size()) {  // begin with the cause
+    row = std::find_if(steps.begin(), steps.end(),
+                       [](const ExplainedStep& step) { return step.is_fault; }) -
+          steps.begin();
+  }
+  if (row && *row < std::ssize(steps))
     select_sequence_row(workspace, static_cast<std::size_t>(*row));
   return !workspace.pending_seek;
 }

@@ -71,6 +71,7 @@ bool has_violation_after(const OpenRun& run, std::uint64_t step) {
 }
 
 bool stops_for_violation_after(const OpenRun& run, std::uint64_t step) {
+  if (is_between_moments(run)) return false;
   return (run.is_live() || run.stage.stops_at_violation) && has_violation_after(run, step);
 }
 
@@ -83,7 +84,11 @@ void begin_playground(RunDocument& document) {
   const Time start_us = document.scenario.playground->start_us;
   if (document.simulate_to(start_us, skipped_steps_max)) document.jump_to_time(start_us);
   document.seek_time(start_us);
-  document.autoplay();
+  if (!document.has_storyline()) document.autoplay();
+}
+
+bool is_between_moments(const OpenRun& run) {
+  return run.has_storyline() && run.live.stop_us != never_us;
 }
 
 bool can_generate(const OpenRun& run, Action generator) {
@@ -180,6 +185,9 @@ bool stops_live_run(const OpenRun& run) {
 void follow_live(RunDocument& document, std::uint64_t from_step) {
   make_due_moves(document);
   if (stops_for_violation_after(document, from_step)) pause_at_violation(document);
+  if (document.timeline->cursor_us() < document.live.stop_us) return;
+  document.live.stop_us = never_us;
+  document.play(false);
 }
 
 void pause_at_violation(RunDocument& document) {
@@ -190,6 +198,18 @@ void pause_at_violation(RunDocument& document) {
 bool is_paused_at_violation(const OpenRun& run) {
   return !run.is_playing() && run.live.stopped_step == run.timeline->cursor_step() &&
          has_violation_after(run, 0);
+}
+
+void rewind_before_authors_faults(RunDocument& document) {
+  const std::vector<Input>& schedule = document.session().setup().script;
+  const auto first = std::find_if(schedule.begin(), schedule.end(), is_users_fault);
+  const Time shared_us = document.timeline->cursor_us();
+  if (first == schedule.end() || first->at_us > shared_us) return;
+  const Time start_us = std::max<Time>(0, first->at_us - playback_second_us(document.scenario));
+  document.selected_node = nobody;
+  document.selected_message = 0;
+  document.live.stop_us = shared_us;
+  document.stop_at(start_us);
 }
 
 void rewind_before_fault(RunDocument& document) {

@@ -13,8 +13,12 @@
 
 namespace netsplit::ui {
 
-// Skips the start-up of the open playground, and plays unless motion is reduced.
+// Skips the start-up of the open playground, and plays unless motion is reduced or the
+// playground has a storyline.
 void begin_playground(RunDocument& document);
+
+// A storyline is on its way to its next moment, and does not pause at a violation.
+bool is_between_moments(const OpenRun& run);
 
 // `generator` is Action::traffic or Action::chaos.
 bool can_generate(const OpenRun& run, Action generator);
@@ -45,6 +49,9 @@ void follow_live(RunDocument& document, std::uint64_t from_step);
 
 void pause_at_violation(RunDocument& document);
 bool is_paused_at_violation(const OpenRun& run);
+// For a figure: goes back to just before the first fault that was made by hand, and lets playback
+// pause at the present time. Does nothing if there is no such fault.
+void rewind_before_authors_faults(RunDocument& document);
 // Goes back to just before the last fault that preceded the cursor.
 void rewind_before_fault(RunDocument& document);
 

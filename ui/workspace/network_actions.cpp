@@ -51,7 +51,9 @@ bool RunDocument::apply_all(std::vector<Input> inputs, Time for_us) {
   }
   if (!is_applied) return false;
   undo_stack.push(std::move(was));
-  if (timeline->branch() != before) say_toast(branch_notice(*this, before));
+  // A figure and a scene have no Undo.
+  if (timeline->branch() != before && !is_figure && !has_storyline())
+    say_toast(branch_notice(*this, before));
   note_effects(from);
   refresh();
   changed();

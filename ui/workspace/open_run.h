@@ -1,6 +1,7 @@
 // The run that is open, and where the reader stands in it and in its lesson.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -52,7 +53,10 @@ struct OpenRun : RunState {
   bool open() const { return timeline.owned_.has_value(); }
   // The scenario is a playground with an exercise, such as the closing stage of a lesson.
   bool has_exercise() const { return scenario.playground && scenario.playground->exercise; }
+  bool has_storyline() const { return scenario.playground && scenario.playground->storyline; }
   const Session& session() const { return timeline->session(); }
+  // From the last step to the cursor.
+  Time elapsed_us() const { return std::max<Time>(0, timeline->cursor_us() - session().now_us()); }
   // The run is a recording of real programs, which can be replayed but not simulated again.
   bool is_recording() const;
   bool manual() const { return session().setup().manual; }

@@ -254,6 +254,7 @@ void Playback::play_on(double dt_s) {
   carry_us -= static_cast<double>(whole);
   Time target_us = lesson_stop_us(*this, timeline->cursor_us() + whole);
   target_us = std::min(target_us, live.plan.next_stop_us(*timeline));
+  if (live.stop_us > timeline->cursor_us()) target_us = std::min(target_us, live.stop_us);
   // The next step of the lesson is told when this one can have been read.
   if (const Time next_us = next_step_us(*this);
       reads && next_us > timeline->cursor_us() && target_us >= next_us) {

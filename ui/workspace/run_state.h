@@ -49,6 +49,15 @@ struct LiveState {
   MovePlan plan;                              // the moves whose moment has not come
   std::optional<std::uint64_t> stopped_step;  // playback paused here for a violation
   bool is_replaying = false;                  // a move in the past then keeps the moves after it
+  Time stop_us = never_us;                    // playback pauses on reaching this time
+};
+
+// What an author has written for a figure. Both are plain text, and may be empty.
+struct FigureText {
+  std::string title;
+  std::string caption;
+
+  bool empty() const { return title.empty() && caption.empty(); }
 };
 
 // A receiver's flash, which fades.
@@ -100,6 +109,7 @@ struct RunState {
   std::optional<PendingSeek> pending_seek;
   bool share_is_ready = false;  // the run was simulated as far as its share link needs
   LiveState live;
+  FigureText figure_text;
   Phrase code_error;  // why the editor's text is not the code of this run; empty if it is
 
   WorldSnapshot moment;  // the world at the cursor

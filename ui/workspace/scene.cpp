@@ -41,6 +41,7 @@ bool Scene::shows_clients_chart() const {
 
 Status Scene::add_input(Input input, Time for_us) {
   pending_seek.reset();
+  live.stop_us = never_us;
   const BranchId before = timeline->branch();
   Status pushed = owned_timeline().push(
       std::move(input), for_us, live.is_replaying ? LaterInputs::kept : LaterInputs::left_behind);
@@ -66,7 +67,8 @@ void Scene::say_toast(Phrase message, Tone tone) { toast = {std::move(message), 
 
 void Scene::refresh_views() {
   const std::vector<std::string>& of_lesson = moment.detail().views;
-  views.refresh(*timeline, generation(), of_lesson.empty() ? scenario.views : of_lesson);
+  views.refresh(*timeline, generation(), of_lesson.empty() ? scenario.views : of_lesson,
+                moment.detail().names);
 }
 
 }  // namespace netsplit::ui

@@ -6,6 +6,7 @@
 
 #include "core/base/names.h"
 #include "core/library/share_link_check.h"
+#include "ui/workspace/link_view.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -13,8 +14,11 @@ namespace netsplit::ui {
 // A lesson and a challenge simulate their runs themselves, so their links have no hash.
 Result<std::string> Workspace::encode_address(bool with_hash) const {
   if (arrival) return arrival->address;
-  if (std::string name = screen->short_address(*this); !name.empty()) return name;
+  const bool has_text = !figure_text.empty() && !is_page(screen->kind());
+  if (std::string name = screen->short_address(*this); !name.empty() && !has_text) return name;
   ShareLink link = screen->link(*this);
+  if (!figure_text.title.empty()) link.view["title"] = figure_text.title;
+  if (!figure_text.caption.empty()) link.view["caption"] = figure_text.caption;
   ScreenKind kind = screen->kind();
   if (with_hash && kind != ScreenKind::lesson && kind != ScreenKind::challenge &&
       link.scenario.setup == timeline->setup())
@@ -53,6 +57,8 @@ void Workspace::follow_address() {
 
 void Workspace::begin_arrival(ShareLink link) {
   const Result<std::string> text = address_of_link(screen->kind(), link);
+  figure_text = {take_text(link.view, "title").value_or(""),
+                 take_text(link.view, "caption").value_or("")};
   arrival = {text ? text.value() : address(), std::move(link.view)};
   continue_arrival();
 }

@@ -72,9 +72,21 @@ struct NetworkPlaces {
   };
   std::vector<ImVec2> nodes;
   float node_radius = 0;
+  std::vector<Rect> cards;  // of all nodes; empty if the nodes are drawn as shapes
   std::vector<Rect> words;  // what is written beside each node; empty where nothing is
   std::vector<Message> messages;
   std::vector<ImVec2> links;  // the middle of each link, which may be bent
+
+  Rect bounds_of_node(std::size_t index) const {
+    return cards.empty() ? Rect{nodes[index].x, nodes[index].y, 0, 0}.grown(node_radius)
+                         : cards[index];
+  }
+  // From the node's edge; negative inside the node.
+  float distance_to_node(std::size_t index, ImVec2 point) const {
+    if (cards.empty()) return length(point - nodes[index]) - node_radius;
+    const ImVec2 off = point - nodes[index];
+    return std::max(std::abs(off.x) - cards[index].w / 2, std::abs(off.y) - cards[index].h / 2);
+  }
 };
 
 // What keys and commands ask of the drawn network, until its next frame.

@@ -89,6 +89,7 @@ Status Workspace::replace_run(const Scenario& what, bool lost) {
   show_run(what, std::move(started).value());
   selected_node = before.selected_node;
   chart = before.chart;
+  figure_text = before.figure_text;
   sequence = before.sequence;
   views.set_plotted(before.views.plotted());
   seek_time(0);
@@ -166,10 +167,10 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
   const Result<Scenario> parsed = parse_scenario(text, name);
   if (!parsed) return parsed.failure();
   const std::optional<Playground>& playground = parsed.value().playground;
-  const bool has_goals = playground && !playground->goals.empty();
+  const bool has_story = playground && (!playground->goals.empty() || playground->storyline);
   const bool is_design =
       is_javascript(text) && !playground && parsed.value().lesson.empty() && !shows_network_alone();
-  const ScreenKind kind = has_goals   ? ScreenKind::playground
+  const ScreenKind kind = has_story   ? ScreenKind::playground
                           : is_design ? ScreenKind::design
                                       : ScreenKind::lab;
   const Status started = start(parsed.value(), destination_of(kind, parsed.value()));

@@ -84,16 +84,15 @@ void add_stale_read(const View<P>& world, const std::vector<ReplicaValue>& repli
   const std::vector<Phrase> values{world.name(read.client), world.name(write.client),
                                    world.name(asked)};
   view.say(
-      views.text(
-          writer.has(asked)
-              ? phrase("{} read a stale value, because the write of {} lost a conflict with "
-                       "an earlier write at {}.",
-                       values)
-          : was_cut
-              ? phrase("{} read a stale value, because a partition kept the write of {} from {}.",
-                       values)
-              : phrase("{} read a stale value, because the write of {} had not yet reached {}.",
-                       values)),
+      views.text(writer.has(asked)
+                     ? phrase("{} read a stale value, because {}'s write lost a conflict with "
+                              "an earlier write at {}.",
+                              values)
+                 : was_cut
+                     ? phrase("{} read a stale value, because a partition kept {}'s write from {}.",
+                              values)
+                     : phrase("{} read a stale value, because {}'s write had not yet reached {}.",
+                              values)),
       viz::Status::bad);
   std::erase_if(writer.nodes, [&](NodeId node) { return node == asked || node == read.client; });
   const std::string old_value = views.text(phrase("old"));
@@ -121,14 +120,19 @@ void add_stale_read(const View<P>& world, const std::vector<ReplicaValue>& repli
       view);
 }
 
-// Shows the first key.
 template <class P>
-void add_sides_picture(const View<P>& world, viz::Views& views) {
-  viz::DataView& view = add_sides_view(views);
+std::vector<ReplicaValue> first_key_values(const View<P>& world) {
   std::vector<ReplicaValue> replicas;
   world.template for_each<Replica>([&](NodeId id, const Replica& replica) {
     replicas.push_back({id, replica.disk.cells.empty() ? Cell{} : replica.disk.cells[0]});
   });
+  return replicas;
+}
+
+template <class P>
+void add_sides_picture(const View<P>& world, viz::Views& views) {
+  viz::DataView& view = add_sides_view(views);
+  const std::vector<ReplicaValue> replicas = first_key_values(world);
   if (replicas.empty()) return;
   const auto stale = shown_subject(mark_stale_reads(world, views), world.now_us());
   if (stale && world.now_us() - world.history()[*stale].completed_us < case_kept_us)

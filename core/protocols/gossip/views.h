@@ -4,18 +4,18 @@
 #include <algorithm>
 #include <string>
 
+#include "core/protocols/gossip/cards.h"
 #include "core/protocols/gossip/peer.h"
-#include "core/protocols/gossip/picture.h"
 #include "core/protocols/gossip/properties.h"
-#include "core/protocols/parts/notable_cases.h"
+#include "core/protocols/parts/cards.h"
 #include "core/sim/data_views.h"
 
 namespace netsplit::gossip {
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
-  const bool has_picture = wants_picture(views, "spread");
-  if (has_picture) add_spread_picture(world, views);
+  const bool has_cards = wants_cards(views) || wants_picture(views, "spread");  // a released name
+  if (has_cards) add_cards(world, views);
   if (!views.wants("plots")) return;
   const Way way = world.params().way;
   const Known wanted = newest(world);
@@ -25,7 +25,7 @@ void add_views(const View<P>& world, viz::Views& views) {
     ++nodes;
     if (wanted.source == nobody) return;
     if (wanted.is_newer_than(peer.disk.known)) {
-      if (!has_picture) views.states.push_back({id, viz::warning("stale")});
+      if (!has_cards) views.states.push_back({id, viz::warning("stale")});
       return;
     }
     ++reached;

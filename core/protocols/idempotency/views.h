@@ -48,6 +48,11 @@ void explain_deduplication(const View<P>& world, const PaymentProvider& provider
   viz::for_each_event<Placed>(world, views, EventKind::send, visit);
 }
 
+// A hexagon would stand for a fencing token.
+inline viz::Cell key_cell(Token key) {
+  return key == Token{} ? viz::muted("–") : viz::Cell("k" + std::to_string(key.value));
+}
+
 template <class P>
 void add_ledger(const View<P>& world, NodeId id, const PaymentProvider& provider,
                 viz::Views& views) {
@@ -75,7 +80,7 @@ void add_ledger(const View<P>& world, NodeId id, const PaymentProvider& provider
     const Client* client = world.template as<Client>(intent.client);
     const bool is_latest = client != nullptr && client->disk.orders == intent.order;
     const viz::Cell expired = is_latest ? viz::warning("expired") : viz::muted("expired");
-    row.add(charge.key == Token{} ? expired : viz::token(charge.key));
+    row.add(charge.key == Token{} ? expired : key_cell(charge.key));
     if (time_to_live.contains(charge.key)) row.add(time_to_live[charge.key]);
   }
   const std::int64_t ordered = ordered_total(world);
@@ -129,7 +134,7 @@ void add_attempts(const View<P>& world, viz::Views& views) {
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
-  if (wants_picture(views, "attempts")) add_attempts(world, views);
+  if (wants_picture(views, "attempts") || wants_cards(views)) add_attempts(world, views);
   if (!views.wants("tables")) return;
   std::set<std::pair<NodeId, std::int64_t>> charged;
   world.template for_each<PaymentProvider>([&](NodeId id, const PaymentProvider& provider) {
@@ -146,16 +151,16 @@ void add_views(const View<P>& world, viz::Views& views) {
       viz::DataView& keys = views.table("Idempotency keys");
       keys.owner = id;
       for (const auto& [key, first] : service.disk.results)
-        keys.row("", {viz::token(key), "receipt " + std::to_string(first.receipt)});
+        keys.row("", {key_cell(key), "receipt " + std::to_string(first.receipt)});
       for (const PlaceOrder& call : service.calls)
-        keys.row("", {viz::token(call.key), viz::warning("in progress, not stored")});
+        keys.row("", {key_cell(call.key), viz::warning("in progress, not stored")});
     });
   }
   viz::DataView& clients = views.table("Latest order of each client");
   world.template for_each<Client>([&](NodeId id, const Client& client) {
     if (client.disk.orders == 0) return;
     viz::Row& row = clients.row(id, {dollars(client.disk.amount)});
-    if (client.key != Token{}) row.add(viz::token(client.key));
+    if (client.key != Token{}) row.add(key_cell(client.key));
     if (client.told != Client::Told::ok || charged.contains({id, client.disk.orders})) {
       row.add(outcome_of(client));
       return;

@@ -52,9 +52,9 @@ void add_write_marks(const View<P>& world, viz::Views& views) {
     } else if (!checks_tokens) {
       const std::string overwritten = world.name(newest_writer);
       views.marks.push_back({event.index, viz::Status::bad,
-                             views.text(phrase("{}'s write is overwritten", {overwritten})),
+                             views.text(phrase("stale write accepted")),
                              views.text(phrase("{}'s write arrived after its lease had expired, "
-                                               "and overwrote the newer write of {}.",
+                                               "and overwrote {}'s newer write.",
                                                {world.name(event.peer), overwritten}))});
     }
   });
@@ -63,7 +63,7 @@ void add_write_marks(const View<P>& world, viz::Views& views) {
         {event.index, viz::Status::good,
          views.text(phrase("rejected: token {} < {}", {m.token.value, m.highest.value})),
          views.text(phrase(
-             "{} had seen token {}, so it rejected the late write of {} (token {}).",
+             "{} had seen token {}, so it rejected {}'s late write (token {}).",
              {world.name(event.node), m.highest.value, world.name(event.peer), m.token.value}))});
   });
 }

@@ -17,6 +17,7 @@
 namespace netsplit::partitioned_log {
 
 inline constexpr std::int64_t pictured_entries_max = 32;
+inline constexpr std::int64_t labelled_entries_max = 4;
 
 // A number for each event, by producer and sequence number.
 using PerEvent = std::map<std::pair<NodeId, std::uint32_t>, std::int64_t>;
@@ -176,7 +177,12 @@ void add_cursors_picture(const View<P>& world, IsLost is_lost, viz::Views& views
   for (const Redelivery& one : redeliveries) cases.push_back({one.at_us, 1, std::ssize(cases)});
   const auto subject = shown_subject(cases, world.now_us());
   const Redelivery* shown = subject ? &redeliveries[static_cast<std::size_t>(*subject)] : nullptr;
-  if (shown != nullptr && world.now_us() - shown->at_us >= case_kept_us) shown = nullptr;
+  // The log scrolls, and a label must not point at an event that has left the picture.
+  const Partition* holder =
+      shown != nullptr ? world.template as<Partition>(shown->partition) : nullptr;
+  if (holder == nullptr || world.now_us() - shown->at_us >= case_kept_us ||
+      holder->disk.log.last().value - shown->offset.value > labelled_entries_max)
+    shown = nullptr;
   explain_rebalance(world, views, view);
   add_idle_bars(world, views);
   for (const viz::Bar& bar : views.bars)

@@ -11,12 +11,11 @@
 #include <utility>
 #include <vector>
 
+#include "core/protocols/parts/cards.h"
 #include "core/protocols/parts/notable_cases.h"
 #include "core/sim/data_views.h"
 
 namespace netsplit {
-
-inline std::string dollars(std::int64_t amount) { return "$" + std::to_string(amount); }
 
 class AttemptPicture {
  public:
@@ -28,11 +27,12 @@ class AttemptPicture {
   AttemptPicture(const RunView& world, viz::Views& views, bool is_payment)
       : world_(world), views_(views), is_payment_(is_payment) {}
 
-  // Adds the view, and a mark wherever an order reached its executor again.
+  // Adds a mark wherever an order reached its executor again, and the view if it is wanted.
   void add() {
+    if (!orders.empty()) follow_messages();
+    if (!wants_picture(views_, "attempts")) return;
     viz::DataView& view =
         views_.add(viz::Kind::steps, views_.text(phrase("One request and its attempts")));
-    if (!orders.empty()) follow_messages();
     const auto shown = shown_subject(cases_, world_.now_us());
     if (!shown) return view.say(views_.text(phrase("No request has been sent yet.")));
     draw(requests_[static_cast<std::size_t>(*shown)], view);
@@ -145,31 +145,31 @@ class AttemptPicture {
   Phrase order_of(const Request& request) const {
     const std::string client = world_.name(request.client);
     return is_payment_ ? phrase("{}'s order for {}", {client, amount_of(request)})
-                       : phrase("{}'s order {}", {client, request.key});
+                       : phrase("Order {} from {}", {request.key, client});
   }
   Phrase verb() const { return is_payment_ ? phrase("charged") : phrase("executed"); }
 
   Phrase repeated(const Request& request) const {
-    const std::vector<Phrase> values{order_of(request), verb(), request.receipts.size()};
+    const std::vector<Phrase> values{order_of(request), verb()};
     if (request.sent == 1)
-      return phrase("{} was {} {} times, because the network duplicated a message.", values);
+      return phrase("{} was {} again, because the network duplicated a message.", values);
     const bool has_lost_response = std::any_of(
         request.attempts.begin(), request.attempts.end(),
         [](const Attempt& one) { return one.effect != Effect::none && one.fate == Fate::lost; });
     return has_lost_response
-               ? phrase("{} was {} {} times, because the client retried after a lost response.",
+               ? phrase("{} was {} again, because the client retried after a lost response.",
                         values)
-               : phrase("{} was {} {} times, because the client retried before the response came.",
+               : phrase("{} was {} again, because the client retried before the response came.",
                         values);
   }
   Phrase recognised(const Request& request) const {
     const std::vector<Phrase> values{order_of(request)};
     return is_payment_
                ? phrase(
-                     "{} was charged only once, because the retry carried the same idempotency "
-                     "key.",
+                     "{} was not charged again, because the repeated request carried the same "
+                     "idempotency key.",
                      values)
-               : phrase("{} was executed only once, because the server recognised the duplicate.",
+               : phrase("{} was not executed again, because the server recognised the duplicate.",
                         values);
   }
 

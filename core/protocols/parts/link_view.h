@@ -15,6 +15,7 @@ class LinkView : private RunView {
   bool connects(NodeId a, NodeId b) const {
     return a == b || (!world_->links().is_cut(a, b) && !world_->links().is_cut(b, a));
   }
+  const LinkSpec& spec(NodeId from, NodeId to) const { return world_->links().link(from, to); }
 };
 
 }  // namespace netsplit

@@ -61,10 +61,11 @@ std::optional<SagaId> mark_compensations(const View<P>& world, viz::Views& views
         repeat->second.status = undone > 1 ? viz::Status::bad : viz::Status::good;
         repeat->second.sentence = views.text(
             undone > 1
-                ? phrase("{} executed “{}” again, because the compensation of saga {} was retried.",
-                         values)
-                : phrase("{} executed “{}” only once, although the compensation of saga {} was "
-                         "retried.",
+                ? phrase(
+                      "{} executed “{}” again, because the compensation of order {} arrived again.",
+                      values)
+                : phrase("{} executed “{}” only once, although the compensation of order {} "
+                         "arrived again.",
                          values));
         const Phrase label = undone > 1 ? phrase("undone again") : phrase("duplicate recognised");
         views.marks.push_back(
@@ -114,7 +115,7 @@ void add_steps_picture(const View<P>& world, viz::Views& views) {
     viz::Status status = is_done ? viz::Status::good : viz::Status::muted;
     if (failed == forward.cells.size()) {
       status = viz::Status::bad;
-      view.say(views.text(phrase("The step “{}” failed, so saga {} undoes its steps in reverse.",
+      view.say(views.text(phrase("The step “{}” failed, so saga {} must undo its steps in reverse.",
                                  {names.step, saga})));
     }
     forward.add(viz::with_status(status, views.text(names.step)));

@@ -33,7 +33,8 @@ void add_violations(const RunMoment& run, std::vector<Incident>& incidents) {
       continue;
     const Event& event = run.trace[mark.event];
     const std::string& sentence = mark.sentence.empty() ? mark.label : mark.sentence;
-    incidents.push_back({LiveStatus::violated, event.at_us, event.at_us, event.node, sentence, {}});
+    incidents.push_back(
+        {LiveStatus::violated, event.at_us, event.at_us, event.node, sentence, {}, mark.label});
   }
   const std::vector<PropertyState>& properties = run.session.properties();
   for (std::size_t i = 0; i < properties.size(); ++i) {
@@ -103,7 +104,7 @@ void add_outages(const RunMoment& run, const std::vector<const OperationRecord*>
     if ((is_late || is_lost) && !was_client_stopped(run, *operation)) {
       const Time from_us = std::min(end_us, operation->invoked_us + patience);
       if (!outage) outage = {LiveStatus::unavailable, from_us, never_us, client, {}, {}};
-      outage->sentence = has_failed ? phrase("The last request of {} did not succeed.", {name})
+      outage->sentence = has_failed ? phrase("{}'s last request did not succeed.", {name})
                                     : phrase("{} is still waiting for a response.", {name});
     }
     if (!is_ok || !outage || end_us < outage->from_us) continue;
@@ -235,6 +236,9 @@ bool has_goal_events(const Goal& goal, const RunMoment& run) {
 
 bool views_show(const viz::Views& views, viz::Status status) {
   const auto is_marked = [&](const viz::Cell& cell) { return cell.status == status; };
+  for (const viz::Card& card : views.cards) {
+    if (std::any_of(card.items.begin(), card.items.end(), is_marked)) return true;
+  }
   for (const viz::DataView& view : views.all) {
     if (view.kind == viz::Kind::plot) continue;  // its statuses only colour its lines
     if (view.note_status == status) return true;
@@ -330,7 +334,7 @@ LiveReport assess(const RunMoment& run) {
     if (bar.status != viz::Status::bad || bar.to_us < startup_end_us(run.scenario)) continue;
     const std::string& sentence = bar.sentence.empty() ? bar.label : bar.sentence;
     report.incidents.push_back(
-        {LiveStatus::blocked, bar.from_us, bar.to_us, bar.node, sentence, {}});
+        {LiveStatus::blocked, bar.from_us, bar.to_us, bar.node, sentence, {}, bar.label});
   }
   const std::size_t clients = add_outages(run, report.incidents);
   std::stable_sort(report.incidents.begin(), report.incidents.end(),

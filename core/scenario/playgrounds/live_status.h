@@ -24,6 +24,7 @@ struct Incident {
   NodeId node;
   Phrase sentence;
   std::optional<std::size_t> property;  // set if this is the first violation of that property
+  Phrase label = {};                    // a few words, if the protocol has marked the incident
 };
 
 struct LiveReport {

@@ -137,6 +137,23 @@ struct Goal {
   friend bool operator==(const Goal&, const Goal&) = default;
 };
 
+// A time at which a storyline stops, with one sentence about what the reader then sees.
+struct StoryMoment {
+  std::string button;  // leads here from the moment before; empty means "Continue"
+  Time at_us = 0;
+  std::string text;
+  bool is_compared = false;  // the run is drawn beside the same run with the remedy
+  friend bool operator==(const StoryMoment&, const StoryMoment&) = default;
+};
+
+// Tells the scenario's own schedule as a scene. A moment that is not later than the one before it
+// plays the run again from the first moment.
+struct Storyline {
+  std::vector<StoryMoment> moments;
+  std::vector<std::string> titles;  // of the two runs, if any moment compares them
+  friend bool operator==(const Storyline&, const Storyline&) = default;
+};
+
 inline constexpr std::string_view diagram_picture = "space_time";
 
 struct Playground {
@@ -146,7 +163,10 @@ struct Playground {
   std::optional<Exercise> exercise;
   std::vector<Goal> goals;
   std::optional<Remedy> remedy;
-  std::string picture;     // diagram_picture, or the title of a view; empty means the first view
+  std::optional<Storyline> storyline;
+  // diagram_picture, or the title of a view. Empty means the first view, or none if there are
+  // cards.
+  std::string picture;
   std::string conclusion;  // what the user has shown by meeting all goals
   std::string lesson;      // the id of the lesson that is offered then
   friend bool operator==(const Playground&, const Playground&) = default;

@@ -18,6 +18,7 @@ constexpr std::size_t goals_max = 4;
 constexpr std::size_t goal_events_max = 16;
 constexpr std::size_t solution_moves_max = 8;
 constexpr std::size_t remedy_settings_max = 16;
+constexpr std::size_t story_moments_max = 12;
 
 const ParameterInfo* require_setting(const JsonCursor& at, const std::string& name,
                                      const SetupNames& names) {
@@ -349,11 +350,46 @@ Json goal_json(const Goal& goal, const SetupNames& names) {
   return json;
 }
 
+Storyline read_storyline(const JsonCursor& at, bool has_remedy) {
+  at.only_keys({"moments", "titles"});
+  Storyline storyline;
+  if (const auto titles = at.find("titles")) storyline.titles = titles->texts(2, title_bytes_max);
+  const auto moments = at.require("moments");
+  if (!moments) return storyline;
+  for (const JsonCursor& item : moments->items(story_moments_max)) {
+    item.only_keys({"button", "at", "text", "compare"});
+    StoryMoment& moment = storyline.moments.emplace_back();
+    if (const auto button = item.find("button")) moment.button = button->text(title_bytes_max);
+    if (const auto time = item.require("at"))
+      moment.at_us = time->duration(storyline.moments.front().at_us, until_max_us);
+    if (const auto text = item.require("text")) moment.text = text->text(text_bytes_max);
+    if (const auto compare = item.find("compare")) moment.is_compared = compare->flag();
+    if (moment.is_compared && (!has_remedy || storyline.titles.size() != 2))
+      item.fail(R"("compare" needs the playground's "remedy", and two "titles")");
+  }
+  if (storyline.moments.size() < 2) moments->fail("expected at least two moments");
+  return storyline;
+}
+
+Json storyline_json(const Storyline& storyline) {
+  Json json = Json::object();
+  if (!storyline.titles.empty()) json["titles"] = storyline.titles;
+  for (const StoryMoment& moment : storyline.moments) {
+    Json item = Json::object();
+    if (!moment.button.empty()) item["button"] = moment.button;
+    item["at"] = format_duration(moment.at_us);
+    item["text"] = moment.text;
+    if (moment.is_compared) item["compare"] = true;
+    json["moments"].push_back(std::move(item));
+  }
+  return json;
+}
+
 }  // namespace
 
 Playground read_playground(const JsonCursor& at, SetupNames& names) {
   at.only_keys({"start", "controls", "suggestions", "exercise", "goals", "remedy", "picture",
-                "conclusion", "lesson"});
+                "conclusion", "lesson", "storyline"});
   Playground playground;
   if (const auto start = at.find("start")) playground.start_us = start->duration(0, until_max_us);
   if (const auto knobs = at.find("controls")) {
@@ -371,6 +407,13 @@ Playground read_playground(const JsonCursor& at, SetupNames& names) {
     for (const JsonCursor& item : goals->items(goals_max))
       playground.goals.push_back(read_goal(item, names, playground));
   }
+  if (const auto storyline = at.find("storyline")) {
+    playground.storyline = read_storyline(*storyline, playground.remedy.has_value());
+    if (!playground.storyline->moments.empty())
+      playground.start_us = playground.storyline->moments.front().at_us;
+    if (playground.exercise || !playground.goals.empty())
+      storyline->fail(R"(a playground with a "storyline" cannot have "goals" or an "exercise")");
+  }
   if (const auto picture = at.find("picture")) playground.picture = picture->text(title_bytes_max);
   if (const auto text = at.find("conclusion")) playground.conclusion = text->text(text_bytes_max);
   if (const auto lesson = at.find("lesson")) playground.lesson = lesson->text(80);
@@ -379,7 +422,8 @@ Playground read_playground(const JsonCursor& at, SetupNames& names) {
 
 Json playground_json(const Playground& playground, const SetupNames& names) {
   Json json = Json::object();
-  if (playground.start_us != 0) json["start"] = format_duration(playground.start_us);
+  if (playground.start_us != 0 && !playground.storyline)
+    json["start"] = format_duration(playground.start_us);
   for (const Knob& knob : playground.knobs) {
     if (const ParameterInfo* info = find_setting(names.protocol, knob.name))
       json["controls"].push_back(knob_json(knob, *info));
@@ -389,6 +433,7 @@ Json playground_json(const Playground& playground, const SetupNames& names) {
   if (playground.exercise) json["exercise"] = exercise_json(*playground.exercise, names);
   if (playground.remedy) json["remedy"] = remedy_json(*playground.remedy, names);
   for (const Goal& goal : playground.goals) json["goals"].push_back(goal_json(goal, names));
+  if (playground.storyline) json["storyline"] = storyline_json(*playground.storyline);
   if (!playground.picture.empty()) json["picture"] = playground.picture;
   if (!playground.conclusion.empty()) json["conclusion"] = playground.conclusion;
   if (!playground.lesson.empty()) json["lesson"] = playground.lesson;

@@ -1,6 +1,7 @@
 #include "core/scenario/playgrounds/remedy.h"
 
 #include <algorithm>
+#include <iterator>
 #include <memory>
 #include <utility>
 
@@ -33,6 +34,13 @@ Result<Scenario> with_other_design(Scenario scenario) {
   const Result<Json> patch = parse_json(playground.remedy->changes, place);
   if (!patch) return patch.failure();
   scenario.original.clear();
+  std::vector<Input> users_inputs;  // they also apply to another schedule
+  if (patch.value().contains("script")) {
+    std::vector<Input>& schedule = scenario.setup.script;
+    std::copy_if(schedule.begin(), schedule.end(), std::back_inserter(users_inputs),
+                 [](const Input& input) { return input.by_hand; });
+    std::erase_if(schedule, [](const Input& input) { return input.by_hand; });
+  }
   Json json = scenario_json(scenario);
   Json inverse = inverse_patch(patch.value(), json);
   if (patch.value().contains("protocol")) {
@@ -46,6 +54,11 @@ Result<Scenario> with_other_design(Scenario scenario) {
   json.merge_patch(patch.value());
   Result<Scenario> other = scenario_of_json(json, place);
   if (!other) return other;
+  std::vector<Input>& schedule = other.value().setup.script;
+  for (Input& input : users_inputs) {
+    const auto is_later = [&](const Input& next) { return next.at_us > input.at_us; };
+    schedule.insert(std::find_if(schedule.begin(), schedule.end(), is_later), std::move(input));
+  }
   if (const std::optional<Playground>& patched = other.value().playground) {
     playground.picture = patched->picture;
     if (!patched->knobs.empty()) playground.knobs = patched->knobs;

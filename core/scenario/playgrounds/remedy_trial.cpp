@@ -57,10 +57,17 @@ struct Service {
   std::int64_t failed = 0;
   std::int64_t pending = 0;
   Time mean_latency_us = 0;
+  Time last_failure_us = 0;
 };
 
-// Counts the requests that overlap the case. The latency is that of the undisturbed ones before it.
-Service service_of(const Session& session, const TrialCase& trial) {
+// When the harm and the defence against it have both happened.
+Time evidence_end_us(const TrialCase& trial) {
+  return trial.defence ? std::clamp(trial.defence->at_us, trial.seen_us, trial.to_us) : trial.to_us;
+}
+
+// Counts the requests that overlap the case. A failure counts if it happens at most a second of
+// playback after the evidence. The latency is that of the undisturbed requests before the case.
+Service service_of(const Session& session, const TrialCase& trial, Time second_us) {
   Service service;
   std::int64_t timed = 0;
   for (const OperationRecord& operation : session.history()) {
@@ -68,7 +75,10 @@ Service service_of(const Session& session, const TrialCase& trial) {
     if (operation.outcome == Outcome::pending) {
       ++service.pending;
     } else if (operation.completed_us >= trial.from_us) {
-      service.failed += operation.outcome == Outcome::ok ? 0 : 1;
+      const Time last_us = std::min(trial.to_us, evidence_end_us(trial) + second_us);
+      if (operation.outcome == Outcome::ok || operation.completed_us > last_us) continue;
+      ++service.failed;
+      service.last_failure_us = std::max(service.last_failure_us, operation.completed_us);
     } else if (operation.outcome == Outcome::ok) {
       service.mean_latency_us += operation.completed_us - operation.invoked_us;
       ++timed;
@@ -79,6 +89,10 @@ Service service_of(const Session& session, const TrialCase& trial) {
 }
 
 }  // namespace
+
+Time TrialCase::decisive_us() const {
+  return verdict == TrialVerdict::held ? std::max(evidence_end_us(*this), paid_us) : to_us;
+}
 
 Result<Timeline> open_timeline(const Scenario& scenario) {
   TimelineLimits limits;
@@ -139,7 +153,7 @@ void RemedyTrial::find_harm() {
   const LiveStatus against = without_.scenario.playground->remedy->against;
   const auto harm = std::find_if(
       report.incidents.begin(), report.incidents.end(),
-      [&](const Incident& one) { return one.kind == against && one.from_us >= since_us_; });
+      [&](const Incident& one) { return one.kind == against && one.to_us >= since_us_; });
   if (harm == report.incidents.end()) return;
   const Time second_us = playback_second_us(without_.scenario);
   const Time settling_s =
@@ -147,6 +161,8 @@ void RemedyTrial::find_harm() {
   TrialCase& found = found_.emplace();
   found.harm = *harm;
   found.harm.sentence = source_of(views, harm->sentence);
+  found.harm.label = source_of(views, harm->label);
+  found.seen_us = against == LiveStatus::blocked ? judged_us_ : harm->from_us;
   found.from_us = story_start_us(timeline, harm->from_us, second_us);
   found.to_us = std::max(judged_us_, harm->from_us + settling_s * second_us);
 }
@@ -173,17 +189,19 @@ void RemedyTrial::watch_remedy() {
     if (mark.status != viz::Status::good || mark.event < trace.first() ||
         mark.event >= trace.size() || trace[mark.event].at_us < found.from_us)
       continue;
-    const Time distance_us = std::abs(trace[mark.event].at_us - found.harm.from_us);
-    if (distance_us >= defence_distance_us_) continue;
-    defence_distance_us_ = distance_us;
+    const Event& event = trace[mark.event];
+    const auto distance_us = [&](Time at_us) { return std::abs(at_us - found.harm.from_us); };
+    if (found.defence && distance_us(event.at_us) >= distance_us(found.defence->at_us)) continue;
+    found.defence = {event.node, event.at_us, source_of(views, mark.label)};
     found.sentence = source_of(views, mark.sentence);
   }
 }
 
 void RemedyTrial::judge() {
   TrialCase& found = *found_;
-  const Service without = service_of(without_.timeline.head(), found);
-  const Service with = service_of(with_.timeline.head(), found);
+  const Time second_us = playback_second_us(without_.scenario);
+  const Service without = service_of(without_.timeline.head(), found, second_us);
+  const Service with = service_of(with_.timeline.head(), found, second_us);
   if (with.pending > without.pending) {
     found.verdict = TrialVerdict::failed;
     found.sentence =
@@ -196,13 +214,14 @@ void RemedyTrial::judge() {
   const bool has_missed =
       has_struck_message(without_.timeline.trace(), found.from_us, found.to_us) &&
       !has_struck_message(with_.timeline.trace(), found.from_us, judged_us_);
-  if (has_missed || (is_other_design && is_harm_marked && defence_distance_us_ == never_us)) {
+  if (has_missed || (is_other_design && is_harm_marked && !found.defence)) {
     found.verdict = TrialVerdict::untested;
     found.sentence =
         phrase("These faults do not affect the run with the remedy. Try a fault that does.");
     return;
   }
   found.failed_requests = std::max<std::int64_t>(0, with.failed - without.failed);
+  if (found.failed_requests > 0) found.paid_us = with.last_failure_us;
   found.latency_without_us = without.mean_latency_us;
   found.latency_with_us = with.mean_latency_us;
   begin_longer_run();

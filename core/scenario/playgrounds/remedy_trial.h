@@ -21,23 +21,36 @@ Setup portable_setup(const Timeline& timeline);
 // could not be judged.
 enum class TrialVerdict : std::uint8_t { pending, held, failed, untested };
 
+// The good mark with which the remedy has stopped a harm.
+struct Defence {
+  NodeId node;
+  Time at_us = 0;
+  Phrase label;
+};
+
 // One harm in the run without the remedy, and what the run with the remedy does meanwhile.
 struct TrialCase {
   Incident harm;
   Time from_us = 0;  // shortly before the faults that led to the harm
   Time to_us = 0;    // shortly after the harm, or after the remedy has failed
+  Time seen_us = 0;  // when the harm shows, which for a block is later than its beginning
+  std::optional<Defence> defence;
   TrialVerdict verdict = TrialVerdict::pending;
   Phrase sentence;  // how the remedy held or failed; may be empty
 
   // The remedy's price: requests that succeed only without it, and the mean latency in both runs.
   std::int64_t failed_requests = 0;
+  Time paid_us = 0;  // when the last of them has failed
   Time latency_without_us = 0;
   Time latency_with_us = 0;
+
+  // When both runs have shown what the verdict rests on.
+  Time decisive_us() const;
 };
 
 class RemedyTrial {
  public:
-  // The trial looks for harm that begins at or after `since_us`.
+  // The trial looks for harm that begins, or a block that lasts, at or after `since_us`.
   // Requires: `without` is a playground with a remedy. Errors: a setup does not fit its protocol.
   static Result<RemedyTrial> open(Scenario without, Scenario with, Time since_us);
 
@@ -71,7 +84,6 @@ class RemedyTrial {
   std::optional<TrialCase> found_;
   std::optional<Timeline> longer_;  // with the remedy, and with longer faults
   Time longer_end_us_ = 0;
-  Time defence_distance_us_ = never_us;  // from the harm to the nearest good mark of the remedy
 };
 
 }  // namespace netsplit

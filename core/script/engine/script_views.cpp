@@ -13,7 +13,7 @@
 namespace netsplit::script {
 namespace {
 
-constexpr std::size_t views_max = 16;
+constexpr std::size_t views_max = 17;          // 16, and the cards that the parts add
 constexpr std::size_t view_items_max = 4'096;  // rows of a view, and cells of a row
 constexpr std::size_t view_text_max = 300;
 constexpr std::int64_t view_number_max = std::int64_t{1} << 53;
@@ -56,8 +56,9 @@ NodeId node_at(const JsonCursor& at, const char* key, const Session& session) {
 viz::Cell read_cell(const JsonCursor& at) {
   if (at.json().is_string()) return at.text(view_text_max);
   if (at.json().is_number()) return viz::number(view_number(at));
-  static const std::vector<std::string> keys{"text", "status", "token", "bar",    "countdown", "of",
-                                             "term", "vector", "time",  "offset", "committed"};
+  static const std::vector<std::string> keys{"text",      "status", "token",     "bar",
+                                             "countdown", "of",     "term",      "vector",
+                                             "time",      "offset", "committed", "removed"};
   at.only_keys(keys);
   const auto total = [&] {
     const auto of = at.require("of");
@@ -76,6 +77,8 @@ viz::Cell read_cell(const JsonCursor& at) {
     cell = viz::clock(view_number(*time));
   } else if (const auto offset = at.find("offset")) {
     cell = viz::offset(view_number(*offset));
+  } else if (at.find("removed")) {
+    cell = viz::removed(text_at(at, "removed"));
   } else if (at.find("vector")) {
     cell = viz::vector({});
     for (const JsonCursor& count : items_at(at, "vector"))
@@ -107,6 +110,28 @@ void read_row(const JsonCursor& at, const Session& session, viz::Row& row) {
       row.cursors.push_back(
           {view_number(*index), text_at(cursor, "label"), status_at(cursor, "status")});
   }
+}
+
+void read_card(const JsonCursor& at, const Session& session, viz::Views& views) {
+  constexpr std::int64_t lines_max = 8;
+  constexpr std::int64_t default_lines = 3;
+  at.only_keys({"node", "value", "items", "token", "lines"});
+  if (!at.require("node")) return;
+  viz::Card card;
+  card.node = node_at(at, "node", session);
+  for (const viz::Card& other : views.cards) {
+    if (other.node == card.node) return at.fail("expected at most one card for each node");
+  }
+  if (const auto value = at.find("value")) card.value = read_cell(*value);
+  if (const auto token = at.find("token")) card.token = token->integer(0, view_number_max);
+  for (const JsonCursor& item : items_at(at, "items")) {
+    viz::Cell& cell = card.items.emplace_back(read_cell(item));
+    if (item.json().is_object() && item.find("text")) cell.text = text_at(item, "text");
+  }
+  if (at.find("items")) card.lines = default_lines;
+  if (const auto lines = at.find("lines"))
+    card.lines = static_cast<std::int32_t>(lines->integer(0, lines_max));
+  views.cards.push_back(std::move(card));
 }
 
 void read_group(const JsonCursor& at, viz::DataView& view) {
@@ -194,19 +219,20 @@ void read_view(const JsonCursor& at, const Session& session, viz::Views& views) 
       "rows",   "note",       "unit", "key",     "keyBefore",
       "leader", "noteStatus", "role", "unsaved", "ownLogicalClocks",
       "stamps", "onMessages", "cut",  "groups",  "marks",
-      "bars"};
+      "bars",   "cards"};
   at.only_keys(keys);
   if (at.find("leader")) return views.leaders.push_back(node_at(at, "leader", session));
   if (at.find("unsaved")) return read_unsaved(at, session, views);
   if (at.find("name") && !views.wants(text_at(at, "name"))) return;
   for (const JsonCursor& mark : items_at(at, "marks")) read_mark(mark, views);
   for (const JsonCursor& bar : items_at(at, "bars")) read_bar(bar, session, views);
+  for (const JsonCursor& card : items_at(at, "cards")) read_card(card, session, views);
   if (at.find("stamps")) return read_stamps(at, session, views);
   if (at.find("ownLogicalClocks")) {
     views.own_logical_clocks = flag_at(at, "ownLogicalClocks");
     return;
   }
-  if (!at.find("kind") && (at.find("marks") || at.find("bars"))) return;
+  if (!at.find("kind") && (at.find("marks") || at.find("bars") || at.find("cards"))) return;
   const auto kind = at.require("kind");
   if (!kind) return;
   viz::DataView& view = views.add(kind->choice<viz::Kind>(), text_at(at, "title"));
@@ -240,6 +266,7 @@ void add_script_views(const ViewsJson& returned, const Session& session, viz::Vi
   std::string error = read_views(returned, session, views);
   if (error.empty()) return;
   views.all.clear();
+  views.cards.clear();
   views.leaders.clear();
   views.stamps.clear();
   views.marks.clear();

@@ -177,6 +177,16 @@
     }
   };
 
+  // A part's card has an item for each row of its tables, such as "1: stock=3".
+  /** @type {(view: any) => { text: string, status?: string }[]} */
+  const card_items = ({ kind, columns = [], rows = [] }) => kind !== "table" ? [] :
+    rows.slice(-64).map((/** @type {any} */ { label, cells = [], status }) => {
+      const fields = cells.flatMap((/** @type {unknown} */ cell, /** @type {number} */ i) =>
+        typeof cell === "object" || cell === "" ? []
+          : [cells.length > 1 || columns[i + 1] !== "value" ? `${columns[i + 1] ?? ""}=${cell}` : cell]);
+      return { text: [...`${label ?? ""}: ${fields.join(", ")}`].slice(0, 70).join(""), status };
+    });
+
   /** @type {(exports: Record<string, any>, changed_defaults: string) => object} */
   return (exports, changed_defaults) => {
     const groups = groups_of(exports.scenario);
@@ -194,8 +204,13 @@
     prelude.receive = receiver_for(roles.filter((role) => "connect" in role && "receive" in role));
     const viewed = roles.filter((role) => "connect" in role && "views" in role);
     /** @type {Views} */
-    const views = () =>
-      viewed.flatMap((role) => world.all(role).flatMap((node) => role.views(node)));
+    const views = () => {
+      const owned = viewed.flatMap((role) =>
+        world.all(role).map((part) => ({ node: part.node, own: [role.views(part)].flat() })));
+      const cards = owned.filter(({ own }) => !own.some((/** @type {any} */ view) => view.cards))
+        .map(({ node, own }) => ({ node, items: own.flatMap(card_items) }));
+      return [...owned.flatMap(({ own }) => own), { cards }];
+    };
     const unstated = unstated_in(exports.scenario);
     return { roles, unstated, views: viewed.length > 0 ? views : undefined };
   };

@@ -55,11 +55,18 @@ Result<std::string> link_to(const Scenario& scenario) {
   return encode_share_link(link);
 }
 
+constexpr const char* shrunk_title_middle = ": a short run that breaks “";
+
 std::string shrunk_title(const Scenario& original, const std::string& property) {
   constexpr std::size_t name_bytes_max = 60;  // a scenario's title has a maximum length
-  std::string name = original.id.empty() ? protocol_label(original.setup) : original.id;
-  if (name.size() > name_bytes_max) name = "a scenario";
-  return shrunk_title_prefix + name + " that violates " + property;
+  std::string name = original.id.empty() ? protocol_label(original.setup) : original.title;
+  if (name.empty() || name.size() > name_bytes_max || is_shrunk_title(name)) name = "A scenario";
+  return name + shrunk_title_middle + words(property) + "”";
+}
+
+// Files that earlier releases have saved have the second form.
+bool is_shrunk_title(std::string_view title) {
+  return title.find(shrunk_title_middle) != title.npos || title.starts_with("Shrunk run of ");
 }
 
 Result<FoundScenario> found_scenario(const Scenario& original, const Setup& setup,

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/scenario/scenario.h"
@@ -23,8 +24,8 @@ Scenario without_model(Scenario scenario);
 // A link to the scenario's run, which is run for it. Errors: as make_session and encode_share_link.
 Result<std::string> link_to(const Scenario& scenario);
 
-inline constexpr const char* shrunk_title_prefix = "Shrunk run of ";
 std::string shrunk_title(const Scenario& original, const std::string& property);
+bool is_shrunk_title(std::string_view title);
 
 struct FoundScenario {
   Scenario scenario;  // expects what happened, so that it is as expected until something changes

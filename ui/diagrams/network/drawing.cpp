@@ -34,6 +34,7 @@ void NetworkDrawing::draw(const Scene& scene, Surface surface, NetworkPlaces& pl
   taken_ = bar_rows_;
   if (corner.w > 0) taken_.push_back(corner);
   find_spoken(scene);
+  const bool has_cards = !places.cards.empty();
   place_logs(scene);
   place_captions(scene, places);
   place_scissors(scene);
@@ -41,17 +42,22 @@ void NetworkDrawing::draw(const Scene& scene, Surface surface, NetworkPlaces& pl
   draw_islands(scene);
   draw_lesson_marks(scene);
   draw_links(scene);
-  if (!shows_clock_faces(scene)) {
-    draw_rings(scene);
-    draw_plates(scene);
+  if (has_cards) {
+    draw_walls(scene);
+  } else {
+    if (!shows_clock_faces(scene)) {
+      draw_rings(scene);
+      draw_plates(scene);
+    }
+    draw_effects(scene);
   }
-  draw_effects(scene);
   draw_losses(scene);
   draw_messages(scene);
   draw_nodes(scene);
   draw_inboxes(scene);
   draw_island_captions(scene);
-  if (!draw_latest_mark(scene) && !is_calm) draw_violation_reason(scene);
+  draw_flag(scene);
+  if (!is_calm) draw_violation_reason(scene);
   draw_loss_labels(scene);
   draw_message_labels(scene);
 }
@@ -78,8 +84,8 @@ void NetworkDrawing::place_scissors(const Scene& scene) {
   scissors_.assign(links.size(), 0.5f);
   if (!scene.moment.detailed()) return;
   std::vector<float> reach;
-  std::vector<Rect> beside;  // what is written there
-  for (std::size_t n = 0; n < scene.network.nodes.size(); ++n) {
+  std::vector<Rect> beside = scene.network.cards;  // what is written there
+  for (std::size_t n = 0; scene.network.cards.empty() && n < scene.network.nodes.size(); ++n) {
     reach.push_back(foot_of(scene, n) + px(10));
     if (!name_fits(scene, n)) beside.push_back(name_place(scene, n).rect);
     if (n < logs_.size() && logs_[n]) beside.push_back(logs_[n]->rect);
@@ -217,6 +223,7 @@ void NetworkDrawing::draw_nodes(const Scene& scene) {
                     px(2));
     return;
   }
+  if (!scene.network.cards.empty()) return draw_cards(scene);
   const auto draw_each = [&](auto part) {
     for (std::size_t i = 0; i < scene.network.nodes.size(); ++i) {
       surface_ = surface_of(i);

@@ -1,5 +1,6 @@
-// The network as a picture: nodes by the shape of their role, links, partitions, messages on their
-// way, inboxes, and room for all the words. It draws a run the same for the window and for a file.
+// The network as a picture: nodes as cards or by the shape of their role, links, partitions,
+// messages on their way, inboxes, and room for all the words. It draws a run the same for the
+// window and for a file.
 #pragma once
 
 #include <array>
@@ -11,6 +12,7 @@
 #include <vector>
 
 #include "core/base/names.h"
+#include "ui/diagrams/network/card_layout.h"
 #include "ui/diagrams/network/crowd.h"
 #include "ui/diagrams/network/lesson_focus.h"
 #include "ui/diagrams/network/link_routes.h"
@@ -45,6 +47,13 @@ class NetworkDrawing {
   bool large = false;      // text of 16 px or more and larger nodes, as far as there is room
   // For playgrounds: uses all of a wide region, and labels a message with only its type.
   bool is_calm = false;
+  // The incident that a story is about. It is written beside its node.
+  struct Flag {
+    NodeId node;
+    std::string text;
+    viz::Status status = viz::Status::plain;
+  };
+  std::optional<Flag> flag;
   // The clock whose hand the user is dragging.
   struct TurnedClock {
     NodeId node;
@@ -118,6 +127,7 @@ class NetworkDrawing {
   float magnification_for(const Scene& scene, const Rect& rect) const;
   Rect crowd_area(const Scene& scene, Rect area) const;
   void make_room_at_top(const Scene& scene);
+  void size_shapes(const Scene& scene, NetworkPlaces& places);
   void measure(const Scene& scene, NetworkPlaces& places);
   bool crosses_link(const Scene& scene, const Rect& rect) const;
   float message_part(const Scene& scene, const MessageView& message, const Route& route) const;
@@ -185,6 +195,11 @@ class NetworkDrawing {
   float below_node(const Scene& scene, std::size_t index) const;
   void draw_inboxes(const Scene& scene);
 
+  // drawing_cards.cpp
+  std::optional<CardLayout> fitting_cards(const Scene& scene) const;
+  void draw_walls(const Scene& scene);
+  void draw_cards(const Scene& scene);
+
   // drawing_clocks.cpp
   void draw_clock_face(const Scene& scene, std::size_t index);
 
@@ -207,7 +222,7 @@ class NetworkDrawing {
   static bool has_violation_mark(const Scene& scene, std::size_t index);
   void draw_violation_marks(const Scene& scene);
   void draw_violation_reason(const Scene& scene);
-  bool draw_latest_mark(const Scene& scene);
+  void draw_flag(const Scene& scene);
 
   // drawing_zones.cpp
   void draw_zones(const Scene& scene);

@@ -149,7 +149,7 @@ bool NetworkDrawing::shows_logs(const Scene& scene) {
 void NetworkDrawing::place_logs(const Scene& scene) {
   const std::vector<NodeShown>& nodes = scene.moment.nodes;
   logs_.assign(nodes.size(), {});
-  if (!shows_logs(scene)) return;
+  if (!shows_logs(scene) || !scene.network.cards.empty()) return;
   // In a small pane among others the logs would lie on each other.
   if (!scene.moment.detailed() || scene.network.node_radius < px(20)) return;
   // Where no node has an entry yet, or none ever will, there is nothing to tell apart.
@@ -267,7 +267,7 @@ void NetworkDrawing::place_inboxes(const Scene& scene) {
   rows_.clear();
   inboxes_.clear();
   const WorldSnapshot& moment = scene.moment;
-  if (!moment.detailed()) return;
+  if (!moment.detailed() || !scene.network.cards.empty()) return;
   const bool by_hand = scene.manual();
   // In a live run, the inbox of a paused node soon overflows, and its length is what matters.
   const bool is_live = scene.is_live() && !scene.stage.follows_lesson();

@@ -344,7 +344,8 @@ Rect NetworkDrawing::Caption::rect() const {
 void NetworkDrawing::place_captions(const Scene& scene, NetworkPlaces& places) {
   captions_.clear();
   places.words.clear();
-  if (!scene.moment.detailed() || scene.network.node_radius < px(16) || shows_clock_faces(scene))
+  if (!scene.moment.detailed() || scene.network.node_radius < px(16) || shows_clock_faces(scene) ||
+      !places.cards.empty())
     return;
   for (std::size_t i = 0; i < scene.network.nodes.size(); ++i)
     captions_.push_back(caption_below(scene, i));

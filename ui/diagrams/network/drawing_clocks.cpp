@@ -1,9 +1,10 @@
-// Nodes as clock faces, for a stage that is about wall clocks.
+// Clock dials, on cards and in place of the nodes of a stage that is about wall clocks.
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <string>
 
+#include "ui/diagrams/network/card_drawing.h"
 #include "ui/diagrams/network/drawing.h"
 #include "ui/text/strings.h"
 #include "ui/toolkit/cells.h"
@@ -33,24 +34,49 @@ void draw_error_sector(Surface surface, ImVec2 center, float radius, Time true_u
     draw::triangle(surface, center, rim(slice), rim(slice + 1), color);
 }
 
-std::string error_text(Time error_us) {
+constexpr Time visible_error_us = milliseconds(50);
+constexpr float hand_reach = 0.78f;  // of the dial's radius
+
+}  // namespace
+
+std::string clock_error_text(Time error_us) {
+  if (std::abs(error_us) < visible_error_us) return {};
   const std::string size = clock_text(std::abs(error_us), 1);
   return error_us > 0 ? t("{} ahead", {size}) : t("{} behind", {size});
 }
 
-}  // namespace
+void draw_clock_dial(Surface surface, ImVec2 center, float radius, ImU32 color, Time true_us,
+                     Time error_us) {
+  constexpr int ticks = 12;
+  const Palette& p = palette();
+  surface.disc(center, radius, p.node);
+  surface.ring(center, radius, color, px(2.4f));
+  for (int tick = 0; tick < ticks; ++tick) {
+    const ImVec2 out = hand_direction(2 * pi * static_cast<float>(tick) / ticks);
+    surface.line(center + out * (radius * 0.84f), center + out * (radius * 0.94f), p.muted,
+                 px(1.2f));
+  }
+  const float reach = radius * hand_reach;
+  if (std::abs(error_us) >= visible_error_us) {
+    draw_error_sector(surface, center, reach, true_us, error_us, mix(p.node, p.orange, 0.3f));
+    draw::dashed(surface, center, center + hand_direction(hand_angle(true_us)) * reach, p.muted,
+                 px(1.4f), px(4), px(3));
+  }
+  surface.line(center, center + hand_direction(hand_angle(true_us + error_us)) * reach, color,
+               std::min(px(3.5f), radius / 9));
+  surface.disc(center, px(3), color);
+}
 
 bool shows_clock_faces(const Scene& scene) {
   const Scenario& scenario = scene.scenario;
-  if (!scenario.playground || !scene.moment.detailed()) return false;
+  if (!scenario.playground || !scene.moment.detailed() || !scene.views.shown().cards.empty())
+    return false;
   if (scenario.lesson_view.diagram.axis == DiagramAxis::wall_clock) return true;
   return !scene.has_exercise() && std::find(scenario.views.begin(), scenario.views.end(),
                                             "wall_clocks") != scenario.views.end();
 }
 
 void NetworkDrawing::draw_clock_face(const Scene& scene, std::size_t index) {
-  constexpr int ticks = 12;
-  constexpr Time visible_error_us = milliseconds(50);
   const Palette& p = palette();
   const NodeShown& node = scene.moment.nodes[index];
   const ImVec2 center = scene.network.nodes[index];
@@ -61,27 +87,13 @@ void NetworkDrawing::draw_clock_face(const Scene& scene, std::size_t index) {
   const bool is_turned = turned_clock.node.value == static_cast<std::int32_t>(index);
   const Time error_us = node.wall_error_us + elapsed_us * node.drift_ppm / 1'000'000 +
                         (is_turned ? turned_clock.by_us : 0);
-  const bool is_wrong = std::abs(error_us) >= visible_error_us;
 
   const NodeId id{static_cast<std::int32_t>(index)};
   if (scene.selected_node == id || std::count(scene.marked.begin(), scene.marked.end(), id) > 0)
     surface_.disc(center, radius + px(7), with_alpha(p.sky, 0.2f));
-  surface_.disc(center, radius, p.node);
-  surface_.ring(center, radius, color, px(2.4f));
-  for (int tick = 0; tick < ticks; ++tick) {
-    const ImVec2 out = hand_direction(2 * pi * static_cast<float>(tick) / ticks);
-    surface_.line(center + out * (radius * 0.84f), center + out * (radius * 0.94f), p.muted,
-                  px(1.2f));
-  }
-  const float reach = radius * 0.78f;
-  if (is_wrong) {
-    draw_error_sector(surface_, center, reach, true_us, error_us, mix(p.node, p.orange, 0.3f));
-    draw::dashed(surface_, center, center + hand_direction(hand_angle(true_us)) * reach, p.muted,
-                 px(1.4f), px(4), px(3));
-  }
-  const ImVec2 tip = center + hand_direction(hand_angle(true_us + error_us)) * reach;
-  surface_.line(center, tip, color, px(3.5f));
-  surface_.disc(center, px(3), color);
+  draw_clock_dial(surface_, center, radius, color, true_us, error_us);
+  const ImVec2 tip =
+      center + hand_direction(hand_angle(true_us + error_us)) * (radius * hand_reach);
   surface_.disc(tip, px(is_turned ? 8 : 6), p.text);
   symbols::condition(surface_, node.condition, center - ImVec2(0, radius * 0.4f), radius * 0.5f);
 
@@ -98,7 +110,8 @@ void NetworkDrawing::draw_clock_face(const Scene& scene, std::size_t index) {
   time.resize(time.size() - 2);  // tenths of a second
   write(center.y - radius - px(21), Type::title, color, node.name);
   write(center.y + radius + px(4), Type::mono, p.text, with_decimal_sign(time));
-  if (is_wrong) write(center.y + radius + px(21), Type::body, p.orange, error_text(error_us));
+  if (const std::string error = clock_error_text(error_us); !error.empty())
+    write(center.y + radius + px(21), Type::body, p.orange, error);
   taken_.push_back(Rect{center.x, center.y, 0, 0}.grown(radius));
   if (scene.stage.tool == Tool::clock) draw_clock(scene, index);  // shows the drift being set
 }

@@ -29,7 +29,7 @@ void NetworkDrawing::draw_messages(const Scene& scene) {
   const bool small = count > labelled_messages_max;
   for (std::size_t i = 0; i < count; ++i) {
     const MessageView& message = moment.messages[i];
-    if (moment.detailed() && message.status == MessageStatus::waiting) continue;  // in an inbox
+    if (!rows_.empty() && message.status == MessageStatus::waiting) continue;  // in an inbox
     const ImVec2 at = scene.network.messages[i].at;
     const ImU32 color = symbols::message_color(message.kind);
     const Surface surface = surface_.dimmed(focus_.dims(message.from, message.to, message.kind));

@@ -57,6 +57,7 @@ bool NetworkDrawing::crosses_wall(const Scene& scene, const LinkShown& link) {
 // Every island's region takes in its nodes and what is written below them.
 void NetworkDrawing::draw_islands(const Scene& scene) {
   coasts_.clear();
+  if (!scene.network.cards.empty()) return;
   for (const Island& island : scene.moment.islands) {
     std::vector<ImVec2> points;
     const bool many = !scene.moment.detailed();

@@ -217,31 +217,10 @@ void NetworkDrawing::make_room_at_top(const Scene& scene) {
   area_.h -= lacks;
 }
 
-// Fits the drawing into the region.
-bool NetworkDrawing::arrange(const Scene& scene, const Rect& rect, NetworkPlaces& places,
-                             bool fit) {
-  whole_ = rect;
-  open_ = open_within(scene, rect);
-  magnification_ = magnification_for(scene, rect);
-  const Zoom zoom(magnification_);
+void NetworkDrawing::size_shapes(const Scene& scene, NetworkPlaces& places) {
+  const Rect& rect = whole_;
   const std::int32_t count = scene.session().node_count();
   const bool many = count > ring_nodes_max;
-  area_ = area_within(scene, rect);
-  const bool anew = placed_scenario_ != scene.scenario.id || placed_count_ != count ||
-                    placed_positions_ != scene.scenario.positions ||
-                    placed_talking_ != scene.moment.talking;
-  if (anew) {
-    placed_scenario_ = scene.scenario.id;
-    placed_positions_ = scene.scenario.positions;
-    placed_count_ = count;
-    placed_talking_ = scene.moment.talking;
-    places_ = place_nodes(scene.scenario, scene.session(), area_.w / area_.h, placed_talking_);
-    label_side_.clear();
-  }
-  if (fit || anew) {
-    zoom_ = 1;
-    pan_ = {0, 0};
-  }
   // Many nodes fill the area between the margins; a few stand on its edge.
   const Rect& field = many ? area_ : rect;
   places.node_radius =
@@ -286,15 +265,59 @@ bool NetworkDrawing::arrange(const Scene& scene, const Rect& rect, NetworkPlaces
     if (small) names_inside_.fill(false);
     names_inside_[static_cast<std::size_t>(node.shape)] = false;
   }
+}
+
+// Fits the drawing into the region.
+bool NetworkDrawing::arrange(const Scene& scene, const Rect& rect, NetworkPlaces& places,
+                             bool fit) {
+  whole_ = rect;
+  open_ = open_within(scene, rect);
+  magnification_ = magnification_for(scene, rect);
+  const std::int32_t count = scene.session().node_count();
+  {
+    const Zoom zoom(magnification_);
+    area_ = area_within(scene, rect);
+  }
+  const bool anew = placed_scenario_ != scene.scenario.id || placed_count_ != count ||
+                    placed_positions_ != scene.scenario.positions ||
+                    placed_talking_ != scene.moment.talking;
+  if (anew) {
+    placed_scenario_ = scene.scenario.id;
+    placed_positions_ = scene.scenario.positions;
+    placed_count_ = count;
+    placed_talking_ = scene.moment.talking;
+    places_ = place_nodes(scene.scenario, scene.session(), area_.w / area_.h, placed_talking_);
+    label_side_.clear();
+  }
+  if (fit || anew) {
+    zoom_ = 1;
+    pan_ = {0, 0};
+  }
+  const std::optional<CardLayout> cards = fitting_cards(scene);
+  if (cards) {
+    magnification_ = cards->zoom;
+    area_ = cards->area;
+    // Links bend around this radius.
+    places.node_radius = 0;
+    for (const ImVec2 size : cards->sizes)
+      places.node_radius = std::max(places.node_radius, std::min(size.x, size.y) * 0.4f);
+  }
+  const Zoom zoom(magnification_);
+  if (!cards) size_shapes(scene, places);
   const bool same_lesson =
       std::exchange(spoken_in_, scene.opened) == scene.opened && scene.stage.is_simplified;
   spoken_.follow(*scene.timeline, scene.generation(), same_lesson);
   places.nodes.resize(places_.size());
+  places.cards.clear();
   const ImVec2 middle = area_.center();
   for (std::size_t i = 0; i < places_.size(); ++i) {
     const ImVec2 at{area_.x + places_[i].x / 1000 * area_.w,
                     area_.y + places_[i].y / 1000 * area_.h};
     places.nodes[i] = middle + (at - middle) * zoom_ + pan_;
+    if (!cards) continue;
+    const ImVec2 corner_at = places.nodes[i] - cards->sizes[i] * 0.5f;
+    places.cards.push_back(
+        {std::round(corner_at.x), std::round(corner_at.y), cards->sizes[i].x, cards->sizes[i].y});
   }
   measure(scene, places);
   return anew;
@@ -325,9 +348,13 @@ void NetworkDrawing::measure(const Scene& scene, NetworkPlaces& places) {
 }
 
 Route NetworkDrawing::route_between(const Scene& scene, NodeId from, NodeId to, bool lane) const {
-  return {scene.network.nodes[static_cast<std::size_t>(from.value)],
-          scene.network.nodes[static_cast<std::size_t>(to.value)], scene.network.node_radius,
-          routes_.bend(from, to), lane ? px(lane_css) : 0};
+  const NetworkPlaces& places = scene.network;
+  const auto first = static_cast<std::size_t>(from.value);
+  const auto last = static_cast<std::size_t>(to.value);
+  Route route(places.nodes[first], places.nodes[last], places.node_radius, routes_.bend(from, to),
+              lane ? px(lane_css) : 0);
+  if (!places.cards.empty()) route.end_at(places.cards[first], places.cards[last]);
+  return route;
 }
 
 bool NetworkDrawing::crosses_link(const Scene& scene, const Rect& rect) const {

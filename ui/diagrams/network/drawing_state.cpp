@@ -16,7 +16,7 @@ const viz::Cell* NetworkDrawing::state_of(const Scene& scene, std::size_t index)
 std::string NetworkDrawing::inside_text(const Scene& scene, std::size_t index) {
   const viz::Cell* state = state_of(scene, index);
   if (state == nullptr) return scene.moment.nodes[index].inside;
-  const Time elapsed_us = std::max<Time>(0, scene.timeline->cursor_us() - scene.session().now_us());
+  const Time elapsed_us = scene.elapsed_us();
   const std::string text = cell_text(*state, elapsed_us);
   if (state->kind != viz::Cell::Kind::clock) return text;
   // Minutes, seconds and tenths are what fits into a node.

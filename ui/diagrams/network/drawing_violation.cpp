@@ -1,11 +1,12 @@
 // A recent violation, on the network: a cross on each node involved, and the reason beside them.
 #include <algorithm>
 #include <string>
+#include <vector>
 
 #include "ui/analysis/shown_violation.h"
+#include "ui/diagrams/network/card_drawing.h"
 #include "ui/diagrams/network/drawing.h"
 #include "ui/text/translation.h"
-#include "ui/toolkit/cells.h"
 #include "ui/toolkit/symbols.h"
 
 namespace netsplit::ui {
@@ -58,43 +59,26 @@ void NetworkDrawing::draw_violation_marks(const Scene& scene) {
   }
 }
 
-// The latest good or bad mark, for a few seconds, beside its node. Returns false if there is none.
-bool NetworkDrawing::draw_latest_mark(const Scene& scene) {
-  constexpr Time shown_s = 5;  // of playback
-  if (!scene.moment.detailed() || scene.stage.follows_lesson() || scene.stage.marked_properties ||
-      !scene.scenario.playground)
-    return false;
-  const Trace& trace = scene.timeline->trace();
-  const viz::Mark* latest = nullptr;
-  for (const viz::Mark& mark : scene.views.shown().marks) {
-    if (is_verdict(mark) && mark.event >= trace.first() && mark.event < trace.size() &&
-        (latest == nullptr || mark.event > latest->event))
-      latest = &mark;
+void NetworkDrawing::draw_flag(const Scene& scene) {
+  if (!flag || flag->node == nobody || flag->node.value >= std::ssize(scene.network.nodes)) return;
+  const Rect node = scene.network.bounds_of_node(static_cast<std::size_t>(flag->node.value));
+  // The tag lies on the edge of a card, and beside a shape, wherever it hides the least. Among
+  // crowded shapes, it is left to the status and the second picture.
+  const std::vector<float> gaps_css =
+      scene.network.cards.empty() ? std::vector{12.f, 34.f, 56.f} : std::vector{3.f};
+  std::vector<Rect> places;
+  for (const float gap_css : gaps_css) {
+    for (const float y : {node.y - px(gap_css), node.bottom() + px(gap_css)})
+      places.push_back(
+          tag_place({node.center().x, y}, whole_.grown(-px(2)), flag->text, flag->status));
   }
-  if (latest == nullptr || trace[latest->event].node == nobody ||
-      trace[latest->event].at_us < scene.timeline->cursor_us() - shown_s * scene.scenario.speed_ppm)
-    return false;
-  const ImVec2 node =
-      scene.network.nodes[static_cast<std::size_t>(trace[latest->event].node.value)];
-  const float width = draw::text_width(Type::strong, latest->label) + px(30);
-  const float height = px(22);
-  const float out = scene.network.node_radius + px(8);
-  const ImU32 ink = cells::ink(latest->status, 0);
-  for (const ImVec2 offset :
-       {ImVec2(out, -height / 2), ImVec2(-out - width, -height / 2), ImVec2(out, out - height),
-        ImVec2(-out - width, out - height), ImVec2(-width / 2, -out - height), ImVec2(out, -out),
-        ImVec2(-out - width, -out)}) {
-    const Rect rect{node.x + offset.x, node.y + offset.y, width, height};
-    if (!room_for(rect)) continue;
-    draw::card(surface_, rect, ink, mix(palette().ground, ink, 0.1f), px(6));
-    draw_icon(surface_, cells::sign(latest->status), {rect.x + px(12), rect.center().y}, px(11),
-              ink);
-    draw::text_in(surface_, {rect.x + px(22), rect.y, rect.w - px(22), rect.h}, Type::strong, ink,
-                  latest->label);
-    taken_.push_back(rect);
-    break;
-  }
-  return true;
+  const auto hides_less = [&](const Rect& a, const Rect& b) {
+    return covered(a) + px(20) < covered(b);
+  };
+  const Rect place = *std::min_element(places.begin(), places.end(), hides_less);
+  if (scene.network.cards.empty() && covered(place) > 0) return;
+  taken_.push_back(place);
+  draw_tag(surface_, taken_.back(), flag->text, flag->status);
 }
 
 // In the free place nearest to the first node involved. Without one, the list of properties is

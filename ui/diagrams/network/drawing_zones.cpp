@@ -1,6 +1,5 @@
 // A scenario's zones on the network: a labelled outline around the nodes of each.
 #include <algorithm>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -30,26 +29,25 @@ void NetworkDrawing::draw_zones(const Scene& scene) {
   if (!scene.moment.detailed()) return;
   const Palette& p = palette();
   for (const Zone& zone : scene.scenario.zones) {
-    std::optional<ImVec2> low;
-    ImVec2 high;
+    std::vector<ImVec2> corners;
     std::vector<float> columns;
     for (const std::string& name : zone.nodes) {
       const NodeId node = scene.session().find_node(name);
       if (node == nobody) continue;
       const auto index = static_cast<std::size_t>(node.value);
-      const ImVec2 at = scene.network.nodes[index];
-      const float foot = at.y + foot_of(scene, index, false);
-      columns.push_back(at.x);
-      if (!low) low = high = at;
-      low = ImVec2{std::min(low->x, at.x), std::min(low->y, at.y)};
-      high = {std::max(high.x, at.x), std::max(high.y, foot)};
+      Rect bounds = scene.network.bounds_of_node(index);
+      if (scene.network.cards.empty()) {
+        const float foot = bounds.center().y + foot_of(scene, index, false);
+        bounds = Rect::between(bounds.min() - ImVec2(px(4), px(4)), {bounds.right() + px(4), foot});
+      }
+      columns.push_back(bounds.center().x);
+      corners.insert(corners.end(), {bounds.min(), bounds.max()});
     }
-    if (!low) continue;
-    const float reach = scene.network.node_radius + px(12);
-    const float left = std::max(low->x - reach, whole_.x + px(2));
-    const float top = std::max(low->y - reach, whole_.y + px(10));
-    const Rect outline{left, top, std::min(high.x + reach, whole_.right() - px(2)) - left,
-                       std::min(high.y + px(8), whole_.bottom() - px(2)) - top};
+    if (corners.empty()) continue;
+    const Rect around = bounds_of(corners).grown(px(8));
+    const Rect room =
+        Rect::between(whole_.min() + ImVec2(px(2), px(10)), whole_.max() - ImVec2(px(2), px(2)));
+    const Rect outline = Rect::between(room.nearest(around.min()), room.nearest(around.max()));
     draw::card(surface_, outline, p.strong_line, with_alpha(p.muted, 0.08f), px(12));
     const std::string label = translated_view_text(zone.name);
     const float width = std::min(draw::text_width(Type::caption, label) + px(10), outline.w);

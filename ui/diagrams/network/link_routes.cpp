@@ -103,6 +103,22 @@ Route::Route(ImVec2 from, ImVec2 to, float node_radius, Bend bend, float lane)
   end_ = 1 - edge(bend.second);
 }
 
+void Route::end_at(const Rect& first, const Rect& last) {
+  constexpr int halvings = 10;
+  begin_ = 0;
+  end_ = 1;
+  const auto edge = [&](const Rect& rect, float inside, float outside) {
+    for (int i = 0; i < halvings; ++i) {
+      const float middle = (inside + outside) / 2;
+      (rect.contains(at(middle)) ? inside : outside) = middle;
+    }
+    return outside;
+  };
+  const float begin = edge(first, 0, 1);
+  end_ = std::max(begin, edge(last, 1, 0));
+  begin_ = begin;
+}
+
 ImVec2 Route::at(float part) const {
   const float t = begin_ + (end_ - begin_) * part;
   return lerp(from_, to_, t) + right_ * (offset_at(bend_, t) + lane_);

@@ -20,6 +20,9 @@ class Route {
   // `from` and `to` are the centres of the nodes. `lane` shifts the whole route to its right.
   Route(ImVec2 from, ImVec2 to, float node_radius, Bend bend, float lane);
 
+  // Makes the route run between the edges of these rectangles, in place of the nodes' circles.
+  void end_at(const Rect& first, const Rect& last);
+
   bool is_straight() const { return bend_.first == 0 && bend_.second == 0; }
   ImVec2 at(float part) const;
   ImVec2 direction(float part) const;

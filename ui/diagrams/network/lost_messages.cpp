@@ -50,8 +50,9 @@ std::vector<LostMessage> recent_losses(const OpenRun& run) {
   const EventIndex first = std::max(trace.first(), end - loss_events_searched);
   for (EventIndex i = end - 1; i >= first && losses.size() < loss_marks_max; --i) {
     const Event& event = trace[i];
-    const double age = by_hand ? static_cast<double>(step - event.step)
-                               : static_cast<double>(now_us - event.at_us) / us_per_second;
+    double age = by_hand ? static_cast<double>(step - event.step)
+                         : static_cast<double>(now_us - event.at_us) / us_per_second;
+    if (run.has_storyline()) age = 0;  // a scene shows its cause until its end
     const bool of_earlier_step = event.step < run.stage.transition.first_step;
     if (age >= mark_life || of_earlier_step) break;
     if (event.kind != EventKind::lost || event.node == nobody || event.peer == nobody) continue;

@@ -47,8 +47,9 @@ ImVec2 size_of_buttons(const std::vector<Rect>& rects) {
 // How far the rectangle reaches into the nodes, summed over all nodes.
 float depth_in_nodes(const Scene& scene, const Rect& rect) {
   float depth = 0;
-  for (const ImVec2 node : scene.network.nodes)
-    depth += std::max(0.f, scene.network.node_radius + px(5) - length(rect.nearest(node) - node));
+  const NetworkPlaces& places = scene.network;
+  for (std::size_t i = 0; i < places.nodes.size(); ++i)
+    depth += std::max(0.f, px(5) - places.distance_to_node(i, rect.nearest(places.nodes[i])));
   return depth;
 }
 

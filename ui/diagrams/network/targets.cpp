@@ -48,14 +48,13 @@ std::optional<NetworkTarget> node_or_message_at(const Scene& scene, const Networ
     if (accepts(waiting)) return waiting;
   }
   const NetworkPlaces& places = scene.network;
-  const auto to_node = [&](std::size_t i) { return length(places.nodes[i] - point); };
-  const auto node =
-      nearest_target(ToolTarget::node, places.nodes.size(),
-                     std::max(places.node_radius + px(5), px(12) * generosity), to_node, accepts);
+  const auto to_edge = [&](std::size_t i) { return places.distance_to_node(i, point); };
+  const float reach = std::max(px(5), px(12) * generosity - places.node_radius);
+  const auto node = nearest_target(ToolTarget::node, places.nodes.size(), reach, to_edge, accepts);
   // Nodes are drawn over messages.
-  if (node && to_node(node->index) < places.node_radius) return node;
+  if (node && to_edge(node->index) <= 0) return node;
   const auto is_on_link = [&](const NetworkTarget& target) {
-    const bool is_in_inbox = scene.moment.detailed() &&
+    const bool is_in_inbox = !network.inbox_rows().empty() &&
                              scene.moment.messages[target.index].status == MessageStatus::waiting;
     return !is_in_inbox && accepts(target);
   };
@@ -153,7 +152,11 @@ bool is_cut_link(const Scene& scene, const NetworkTarget& target) {
 void describe_target(const Scene& scene, Controls& controls, const std::string& name,
                      const NetworkTarget& target) {
   std::string detail;
-  if (target.kind == ToolTarget::node) detail = scene.moment.nodes[target.index].caption;
+  if (target.kind == ToolTarget::node) {
+    const viz::Card* card = scene.views.card_of(target.node());
+    detail = card != nullptr ? card_text(*card, scene.elapsed_us())
+                             : scene.moment.nodes[target.index].caption;
+  }
   if (is_cut_link(scene, target)) detail = t("cut");
   if (target.kind == ToolTarget::message) {
     // Moving messages would change a screen reader's list all the time.
@@ -180,8 +183,7 @@ void draw_target_rings(const Scene& scene, const std::vector<NetworkTarget>& rin
 Rect target_square(const Scene& scene, const NetworkTarget& target) {
   const NetworkPlaces& places = scene.network;
   const auto around = [](ImVec2 at, float radius) { return Rect{at.x, at.y, 0, 0}.grown(radius); };
-  if (target.kind == ToolTarget::node)
-    return around(places.nodes[target.index], places.node_radius);
+  if (target.kind == ToolTarget::node) return places.bounds_of_node(target.index);
   if (target.kind == ToolTarget::link) return around(places.links[target.index], px(9));
   return around(places.messages[target.index].at, px(9));
 }

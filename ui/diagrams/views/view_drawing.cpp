@@ -16,9 +16,7 @@ Icon condition_sign(Condition condition) {
 
 }  // namespace
 
-Time Subject::elapsed_us() const {
-  return std::max<Time>(0, scene.timeline->cursor_us() - scene.session().now_us());
-}
+Time Subject::elapsed_us() const { return scene.elapsed_us(); }
 
 std::size_t Subject::row_count() const {
   const std::size_t all = view().rows.size();

@@ -1,6 +1,7 @@
 #include "ui/screens/design/design_notice.h"
 
 #include <algorithm>
+#include <sstream>
 #include <vector>
 
 #include "core/base/names.h"
@@ -81,6 +82,20 @@ std::optional<DesignNotice> other_verdicts_notice(const DesignVerdict& verdict,
   return notice;
 }
 
+// Empty unless exactly one line of the edited code is new.
+std::string only_new_line(const Code& before, const Code& after) {
+  const std::string old_lines = "\n" + *before.text + "\n";
+  std::istringstream lines(*after.text);
+  std::vector<std::string> added;
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t start = line.find_first_not_of(" \t");
+    if (start != line.npos && old_lines.find("\n" + line + "\n") == old_lines.npos)
+      added.push_back(line.substr(start));
+  }
+  constexpr std::size_t length_max = 120;
+  return added.size() == 1 && added.front().size() <= length_max ? added.front() : "";
+}
+
 struct NoticeLayout {
   NoticeLayout(const Workspace& workspace, const DesignNotice& notice, float width)
       : margin(px(width < px(480) ? 8 : 12)), text_w(width - 2 * margin - px(22)) {
@@ -137,14 +152,17 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
   // Only a verdict is green.
   const bool has_verdict = verdict != nullptr && verdict->is_final;
   const bool is_verified = has_verdict && verdict_sign(verdict->result, false).ink == p.green;
-  return DesignNotice{
-      Icon::restart,
-      is_verified ? p.green : p.sky,
-      std::string(t("The run that failed now passes")),
-      std::string(has_verdict ? t("Its replay on this code violates no property.")
-                              : t("This is only one run. Press Verify to search the others.")),
-      t("Compare"),
-      "design:comparison"};
+  const std::string new_line =
+      only_new_line(loop.state().finding->design.setup.code, replayed->design.code);
+  std::string text(has_verdict ? t("Its replay on this code violates no property.")
+                               : t("This is only one run. Press Verify to search the others."));
+  if (has_verdict && !new_line.empty()) text = t("The new line: {}", {new_line});
+  return DesignNotice{Icon::restart,
+                      is_verified ? p.green : p.sky,
+                      std::string(t("The run that failed now passes")),
+                      text,
+                      t("Compare"),
+                      "design:comparison"};
 }
 
 std::optional<DesignNotice> outdated_notice(const Workspace& workspace, const DesignLoop& loop) {
@@ -174,6 +192,11 @@ std::optional<DesignNotice> steps_notice(const Workspace& workspace, const Desig
   if (task.job.is_running() && verdict == nullptr) return progress_notice(task.progress);
   if (!loop.state().finding) return unverified_notice(workspace);
   const ReplayedFinding* replayed = loop.current_replay();
+  if (const auto fix = workspace.is_figure ? proposed_fix(*code_of(workspace)) : std::nullopt;
+      fix && replayed != nullptr && replayed->fails()) {
+    return DesignNotice{Icon::pencil, palette().sky,      std::string(t("The fix is one line")),
+                        fix->line,    t("Apply the fix"), "design:fix"};
+  }
   if (verdict != nullptr && replayed != nullptr && replayed->fails())
     return other_verdicts_notice(*verdict, loop);
   return replay_notice(workspace, loop);

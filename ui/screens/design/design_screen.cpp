@@ -179,6 +179,14 @@ std::optional<Status> DesignScreen::command(Workspace& workspace, std::string_vi
     state_.shows_details = !state_.shows_details;
     return Done{};
   }
+  if (const auto fix = name == "design" && argument == "fix" && workspace.is_figure
+                           ? proposed_fix(*code_of(workspace))
+                           : std::nullopt) {
+    if (Status changed = change_code(workspace, fix->source, CodeChange::typed); !changed)
+      return changed;
+    if (workspace.host.edit_code) workspace.host.edit_code({});  // the editor takes the new text
+    return result_command(workspace, "verify", {});
+  }
   if (name == "design") return show(workspace, argument);
   if (!state_.shows_run) {
     if (std::optional<Status> done = result_command(workspace, name, argument)) return done;

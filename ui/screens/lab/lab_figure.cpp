@@ -21,11 +21,17 @@ namespace {
 
 constexpr std::int32_t diagram_nodes_max = 6;
 
+std::string violation_headline(const PropertyState& violated) {
+  return t("Failure at {}", {judged_at_end(violated) ? std::string(t("the end"))
+                                                     : clock_text(violated.first_us, 1)});
+}
+
 std::optional<FigureCaption> violation_caption(const Scene& scene) {
   const PropertyState* violated =
       shown_violation(scene.scenario, *scene.timeline, scene.withheld, ViolationAge::any);
   if (violated == nullptr) return std::nullopt;
-  return FigureCaption{viz::Status::bad, std::string(t("Violated")), violation_reason(*violated)};
+  return FigureCaption{viz::Status::bad, violation_headline(*violated),
+                       violation_reason(*violated)};
 }
 
 // The verification concerns the open run, and not a counterexample that the reader has opened.
@@ -110,7 +116,7 @@ FigureCaption outcome_caption(const Scene& run, const ComparedShown& table, std:
       return {{}, std::string(t("Not violated so far")), row.sentence};
     for (const auto& [unused, state] : run.violations()) {
       if (translated_name(state.name) == row.name)
-        return {viz::Status::bad, std::string(t("Violated")), violation_reason(state)};
+        return {viz::Status::bad, violation_headline(state), violation_reason(state)};
     }
   }
   return violation_caption(run).value_or(
@@ -239,7 +245,7 @@ Rect LabFigure::draw_comparison(Workspace& workspace, std::span<Scene* const> va
 
 void LabFigure::draw(Workspace& workspace, const TopBar& bar, std::span<Scene* const> variants,
                      const Rect& window) {
-  const FigurePlaces at = arrange_figure(workspace, window, variants.empty() ? 3 : 2, 1);
+  const FigurePlaces at = arrange_figure(workspace, window, variants.empty() ? 3.f : 2.f, 1);
   if (workspace.sequence.is_open) {
     sequence_.frame(workspace, Rect::between(at.stage.min(), window.max()));
     (void)top_bar(workspace, at.head, bar);

@@ -300,6 +300,9 @@ bool LabScreen::restore(Workspace& workspace, LinkView& view) {
       time_ms && !workspace.shows_network_alone() && is_available(workspace, "verify")) {
     show_panel(workspace, Panel::checks, true);
     start_verification(workspace, *time_ms);
+  } else if (workspace.is_figure && !workspace.sequence.is_open &&
+             workspace.selected_event == no_event && workspace.scenario.lesson.empty()) {
+    rewind_before_authors_faults(workspace);
   }
   return true;
 }

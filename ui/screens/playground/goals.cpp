@@ -1,6 +1,7 @@
 #include "ui/screens/playground/goals.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -8,14 +9,30 @@
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/live.h"
 
 namespace netsplit::ui {
 
 const Scenario& original_playground(const Scene& scene) {
   const Scenario* listed = find_scenario(scene.scenario.id);
-  const bool has_same_goals = listed != nullptr && listed->playground &&
-                              listed->playground->goals == scene.scenario.playground->goals;
-  return has_same_goals ? *listed : scene.scenario;
+  const Playground& open = *scene.scenario.playground;
+  const bool has_same_story = listed != nullptr && listed->playground &&
+                              listed->playground->goals == open.goals &&
+                              listed->playground->storyline == open.storyline;
+  return has_same_story ? *listed : scene.scenario;
+}
+
+bool has_only_faults_of(const Scene& scene, const Goal& goal) {
+  if (!goal.solution) return false;
+  std::set<Action> planned;
+  for (const PlannedMove& move : goal.solution->moves) {
+    if (move.suggestion.strike) planned.insert(*move.suggestion.strike);
+    for (const Input& input : move.suggestion.then) planned.insert(input.action);
+  }
+  const std::vector<Input>& schedule = scene.session().setup().script;
+  return std::all_of(schedule.begin(), schedule.end(), [&](const Input& input) {
+    return !is_users_fault(input) || planned.contains(input.action);
+  });
 }
 
 bool GoalProgress::check(Workspace& workspace, const RunMoment& moment, const LiveReport& report,

@@ -11,8 +11,11 @@
 
 namespace netsplit::ui {
 
-// The library's version of the open playground, or the open one if its goals are not the library's.
+// The library's version of the open playground, or the open one if it tells another story.
 const Scenario& original_playground(const Scene& scene);
+
+// A confirmation describes its goal's solution, so it may be false after another kind of fault.
+bool has_only_faults_of(const Scene& scene, const Goal& goal);
 
 // Every function requires that the open scenario is a playground.
 class GoalProgress {

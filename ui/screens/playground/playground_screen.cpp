@@ -14,6 +14,7 @@
 #include "ui/screens/playground/closing_controls.h"
 #include "ui/screens/playground/story_figure.h"
 #include "ui/screens/playground/story_panel.h"
+#include "ui/screens/playground/storyline_figure.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/knobs.h"
@@ -206,17 +207,31 @@ void PlaygroundScreen::advance(Workspace& workspace, double dt_s) {
   // A figure lists no goals. It rests where one is met, so that the evidence stays in view.
   if (story_.follow(workspace) && workspace.is_figure && !workspace.live.is_replaying)
     workspace.play(false);
-  // On a phone the outcomes take the network's place, so they last only until the run continues.
-  const Outcomes* outcomes = story_.comparison.outcomes(workspace);
-  if (outcomes != nullptr && outcomes->revealed_us != never_us &&
-      workspace.places.form == Form::narrow && workspace.is_playing() &&
-      workspace.timeline->cursor_us() >
-          outcomes->revealed_us + playback_second_us(workspace.scenario))
-    story_.comparison.close_outcomes();
+  if (workspace.has_storyline()) storyline_.follow(workspace);
+}
+
+std::optional<Status> PlaygroundScreen::storyline_command(Workspace& workspace,
+                                                          std::string_view name,
+                                                          std::string_view argument) {
+  const std::vector<StoryMoment>& moments = workspace.scenario.playground->storyline->moments;
+  if (name == "lesson_restart") return storyline_.jump_to(workspace, 0);
+  if (name == "replay") {
+    const auto compared = std::find_if(moments.begin(), moments.end(),
+                                       [](const StoryMoment& one) { return one.is_compared; });
+    if (compared == moments.end()) return std::nullopt;
+    return storyline_.play_to(workspace, static_cast<std::size_t>(compared - moments.begin()));
+  }
+  if (name != "next_move" || !argument.empty()) return std::nullopt;
+  if (!follows_storyline(workspace) || (is_between_moments(workspace) && workspace.is_playing()))
+    return storyline_.jump_to(workspace, storyline_.index());
+  return storyline_.play_to(workspace, storyline_.next(workspace).value_or(0));
 }
 
 std::optional<Status> PlaygroundScreen::command(Workspace& workspace, std::string_view name,
                                                 std::string_view argument) {
+  if (workspace.has_storyline()) {
+    if (std::optional<Status> done = storyline_command(workspace, name, argument)) return done;
+  }
   if (name == "lesson_restart")
     return restart_closing_stage(workspace, workspace.timeline->setup());
   if (exercise_ && (name == "suggestion" || (name == "next_move" && argument == "fault"))) {
@@ -247,11 +262,13 @@ std::string PlaygroundScreen::short_address(const Workspace& workspace) const {
   Scenario played = shown.scenario;
   played.setup.until_us = listed->setup.until_us;
   const bool is_at_start = shown.cursor_us == played.playground->start_us && shown.view.empty();
-  return played == *listed && (workspace.is_playing() || is_at_start) ? "#" + listed->id : "";
+  const bool plays_freely = workspace.is_playing() && !workspace.has_storyline();
+  return played == *listed && (plays_freely || is_at_start) ? "#" + listed->id : "";
 }
 
 ShareLink PlaygroundScreen::link(const Workspace& workspace) const {
   ShareLink shown = Screen::link(workspace);
+  if (workspace.has_storyline()) storyline_.describe(shown.view);
   if (!exercise_)
     story_.comparison.describe(workspace, shown.view);
   else if (exercise_->shows_answer)
@@ -265,10 +282,16 @@ bool PlaygroundScreen::restore(Workspace& workspace, LinkView& view) {
     exercise_->shows_answer = take_text(view, "answer").has_value();
   else
     story_.comparison.restore(workspace, view);
-  return workspace.is_playing() || !story_.comparison.is_busy();
+  if (workspace.has_storyline()) storyline_.restore(workspace, view);
+  if (workspace.is_playing()) return true;
+  if (story_.comparison.is_busy()) return false;
+  if (workspace.is_figure && !exercise_ && workspace.selected_event == no_event)
+    rewind_before_authors_faults(workspace);
+  return true;
 }
 
 void PlaygroundScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
+  if (workspace.has_storyline()) write_storyline(out, workspace, story_, storyline_);
   if (!exercise_) return write_story(out, workspace, story_);
   out.key("page").number(0).key("last_page").number(0).key("moving").flag(false);
   write_lesson(out, workspace, [&] {
@@ -337,6 +360,8 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Closing
        .tip = compact ? t("Start again") : "",
        .plain = true},
       "lesson_restart");
+  if (workspace.timeline->branches().size() > 1 && !exercise_)
+    add("guide.undo", {.icon = Icon::undo, .tip = t("Undo"), .plain = true}, "undo");
   if (!exercise_ || !compact) {
     constexpr double slowdown = 4;
     const auto own_speed_ppm = static_cast<double>(workspace.scenario.speed_ppm);
@@ -373,13 +398,16 @@ std::string PlaygroundScreen::draw_stage(Workspace& workspace, const ClosingStag
     drawn = exercise_stage_.draw(workspace, workspace.controls, rect, offers);
   } else {
     rect.h -= px(44);
-    drawn = {{rect.x, rect.bottom(), rect.w, px(44)}, story_stage_.draw(workspace, story_, rect)};
+    drawn = {{rect.x, rect.bottom(), rect.w, px(44)},
+             story_stage_.draw(workspace, staged_runs(workspace, story_), rect)};
   }
   for (Input& input : drawn.chosen) workspace.apply(std::move(input));
   return draw_transport(workspace, page, drawn.time_line);
 }
 
 void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
+  if (workspace.has_storyline())
+    return draw_storyline_figure(workspace, story_, storyline_, story_stage_, window);
   if (workspace.is_figure && !exercise_)
     return draw_story_figure(workspace, story_, story_stage_, window);
   // Buttons come and go beside the stage, and the stage must not move under the pointer.

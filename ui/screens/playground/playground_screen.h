@@ -9,6 +9,7 @@
 #include "ui/screens/lesson/lesson_stage.h"
 #include "ui/screens/playground/closing_stage.h"
 #include "ui/screens/playground/story_stage.h"
+#include "ui/screens/playground/storyline_player.h"
 #include "ui/workspace/screen.h"
 
 namespace netsplit::ui {
@@ -28,11 +29,16 @@ class PlaygroundScreen : public Screen {
   std::string short_address(const Workspace& workspace) const override;
   ShareLink link(const Workspace& workspace) const override;
   bool restore(Workspace& workspace, LinkView& view) override;
-  bool is_moving(const Workspace& /*workspace*/) const override { return story_.is_busy(); }
+  bool is_moving(const Workspace& /*workspace*/) const override {
+    return story_.is_busy() || storyline_.is_busy();
+  }
   bool has_own_keys() const override { return exercise_.has_value(); }
   const Story& story() const { return story_; }
+  const StorylinePlayer& storyline() const { return storyline_; }
 
  private:
+  std::optional<Status> storyline_command(Workspace& workspace, std::string_view name,
+                                          std::string_view argument);
   std::string draw_side(Workspace& workspace, const ClosingStagePage& page, const Rect& rect,
                         bool compact);
   std::string draw_stage(Workspace& workspace, const ClosingStagePage& page, Rect rect);
@@ -41,6 +47,7 @@ class PlaygroundScreen : public Screen {
 
   Story story_;
   StoryStage story_stage_;
+  StorylinePlayer storyline_;
   LessonStage exercise_stage_;
   std::optional<ExerciseState> exercise_;
   bool scrolls_to_top_ = true;

@@ -31,6 +31,24 @@ Time latest_faults_start_us(const Scene& scene) {
 
 }  // namespace
 
+Status open_beside(RunDocument& other, const Scenario& scenario, const Scene& scene) {
+  Result<Timeline> timeline = open_timeline(scenario);
+  if (!timeline) return timeline.failure();
+  other.load(scenario, std::move(timeline).value());
+  other.stage = scene.stage;
+  other.stage.are_tokens_checked = unused_remedy(other) == nullptr;
+  return Done{};
+}
+
+bool keep_in_step(RunDocument& other, const Scene& scene) {
+  other.now_s = scene.now_s;
+  other.touch = scene.touch;
+  other.reduced_motion = scene.reduced_motion;
+  other.speed = scene.speed;
+  other.seek_time(scene.timeline->cursor_us());
+  return !other.pending_seek;
+}
+
 const Remedy* unused_remedy(const Scene& scene) {
   const Remedy* remedy = remedy_of(scene.scenario);
   const bool is_unused = remedy != nullptr && remedy->is_replayed && !scene.has_exercise() &&
@@ -75,8 +93,11 @@ void RemedyComparison::follow(RunDocument& document, const Incident* harm) {
     is_trial_refused_ = !trial_;
   }
   follow_trial(document);
-  follow_sides(document);
-  follow_replay(document);
+  follow_outcomes(document);
+  if (rerun_)
+    follow_rerun(document);
+  else
+    follow_replay(document);
 }
 
 // Another setting may undo earlier harm, so the trial then looks at the latest faults again. A move
@@ -120,7 +141,7 @@ void RemedyComparison::follow_trial(const Scene& scene) {
   if (!trial_) return;
   const Time reach_us = since_us_ + replay_reach_s * playback_second_us(scene.scenario);
   const Time goal_us =
-      is_replaying_ ? reach_us : std::max(scene.timeline->cursor_us(), shared_harm_us_);
+      std::max({scene.timeline->cursor_us(), shared_harm_us_, is_replaying_ ? reach_us : 0});
   const FrameBudget budget(budget_ms);
   do is_busy_ = !trial_->follow(goal_us, slice_steps);
   while (is_busy_ && budget.has_time_after(slice_steps));
@@ -133,41 +154,29 @@ void RemedyComparison::show_case(const Scene& scene) {
   outcomes_ = std::make_unique<Outcomes>();
   outcomes_->revealed_us = std::exchange(shared_revealed_us_, never_us);
   is_case_shown_ = true;
-  is_closed_ = false;
-  for (Outcomes::Side& side : outcomes_->sides) {
-    const bool has_remedy = &side == &outcomes_->sides.back();
-    const Scenario& scenario = has_remedy ? trial_->with() : trial_->without();
-    side.run.load(scenario, open_timeline(scenario).value());
-    side.run.stage = scene.stage;
-    side.run.stage.are_tokens_checked = has_remedy;
-  }
+  const Status opened = open_beside(outcomes_->without, trial_->without(), scene);
+  NETSPLIT_ASSERT(opened.ok());  // the trial has opened the same scenario
 }
 
-void RemedyComparison::follow_sides(const Scene& scene) {
+void RemedyComparison::follow_outcomes(const Scene& scene) {
   if (!outcomes_ || !is_case_shown_) return;
   const Time now_us = scene.timeline->cursor_us();
   const bool awaits_rewind = is_replaying_ && !has_rewound_;
   TrialCase& shown = outcomes_->trial = *trial_->found();
-  if (awaits_rewind || now_us < shown.to_us) shown.verdict = TrialVerdict::pending;
+  if (awaits_rewind || now_us < shown.decisive_us()) shown.verdict = TrialVerdict::pending;
   const bool is_pending = shown.verdict == TrialVerdict::pending;
   outcomes_->revealed_us = is_pending ? never_us : std::min(outcomes_->revealed_us, now_us);
   has_prevented_harm_ = has_prevented_harm_ || shown.verdict == TrialVerdict::held;
-  for (Outcomes::Side& side : outcomes_->sides) {
-    const bool is_complete = is_replaying_ && &side == &outcomes_->sides.front();
-    Time side_us = awaits_rewind ? shown.from_us : std::clamp(now_us, shown.from_us, shown.to_us);
-    if (is_complete) side_us = shown.to_us;
-    side.run.now_s = scene.now_s;
-    if (side.run.timeline->cursor_us() != side_us && !side.run.pending_seek)
-      side.run.seek_time(side_us);
-    else
-      side.run.advance_run(0);
-    is_busy_ = is_busy_ || side.run.pending_seek.has_value();
-  }
+  if (outcomes(scene) != nullptr && !keep_in_step(outcomes_->without, scene)) is_busy_ = true;
 }
 
 Outcomes* RemedyComparison::outcomes(const Scene& scene) const {
-  if (!outcomes_ || is_closed_ || (run_ != scene.run_key() && !is_replaying_)) return nullptr;
-  return scene.timeline->cursor_us() < outcomes_->trial.from_us ? nullptr : outcomes_.get();
+  constexpr Time verdict_shown_s = 6;
+  if (!outcomes_ || (run_ != scene.run_key() && !is_replaying_)) return nullptr;
+  const Time now_us = scene.timeline->cursor_us();
+  const bool is_over =
+      now_us - verdict_shown_s * playback_second_us(scene.scenario) > outcomes_->revealed_us;
+  return is_over || now_us < outcomes_->trial.from_us ? nullptr : outcomes_.get();
 }
 
 std::optional<TrialVerdict> RemedyComparison::verdict() const {
@@ -182,7 +191,7 @@ void RemedyComparison::describe(const Scene& scene, LinkView& view) const {
   if (shown == nullptr) return;
   view["trial_end"] = std::to_string(shown->trial.to_us);
   if (shown->revealed_us != never_us) view["revealed"] = std::to_string(shown->revealed_us);
-  if (is_replaying_) view["replay"] = "";
+  if (is_replaying_remedy()) view["replay"] = "";
 }
 
 void RemedyComparison::restore(RunDocument& document, LinkView& view) {
@@ -208,6 +217,7 @@ void RemedyComparison::begin_replay(RunDocument& document) {
 }
 
 Status RemedyComparison::replay(RunDocument& document, const Incident& harm) {
+  end_replay(document);
   const bool is_tried = trial_ && since_us_ == harm.from_us && run_ == document.run_key();
   since_us_ = harm.from_us;
   if (!is_tried) open_trial(document);
@@ -226,13 +236,15 @@ void RemedyComparison::follow_replay(RunDocument& document) {
   if (!is_case_shown_) {
     outcomes_.reset();
     document.say_toast(
-        phrase("These faults now do no harm even without the remedy, which stays on. Undo takes "
-               "your move back."));
+        phrase("After your move, that failure does not happen even without the remedy, which "
+               "stays on."));
     return end_replay(document);
   }
   const TrialCase& trial = outcomes_->trial;
+  const Time decisive_us = trial_->found()->decisive_us();
+  document.live.stop_us = decisive_us;
   if (!std::exchange(has_rewound_, true)) {
-    document.seek_time(document.reduced_motion ? trial.to_us : trial.from_us);
+    document.seek_time(document.reduced_motion ? decisive_us : trial.from_us);
     document.autoplay();
     is_busy_ = true;
   } else if (trial.verdict != TrialVerdict::pending) {
@@ -243,9 +255,44 @@ void RemedyComparison::follow_replay(RunDocument& document) {
   }
 }
 
+void RemedyComparison::replay_faults(RunDocument& document) {
+  constexpr Time lead_in_s = 1;
+  const Time second_us = playback_second_us(document.scenario);
+  const Time now_us = document.timeline->cursor_us();
+  const std::vector<Input>& script = document.timeline->head().setup().script;
+  const auto last = std::find_if(script.rbegin(), script.rend(), [&](const Input& input) {
+    return is_users_fault(input) && input.at_us <= now_us;
+  });
+  if (last == script.rend() || document.reduced_motion) return;
+  const Rerun rerun{std::min(now_us, last->at_us + replay_reach_s * second_us),
+                    document.is_playing()};
+  note_changed_run(document);
+  rerun_ = rerun;
+  begin_replay(document);
+  has_rewound_ = true;
+  document.seek_time(since_us_ - lead_in_s * second_us);
+  document.autoplay();
+}
+
+// The replay pauses at whatever the new setting leads to: a violation, or the remedy's verdict.
+void RemedyComparison::follow_rerun(RunDocument& document) {
+  if (is_busy_) return;
+  const Rerun rerun = *rerun_;
+  const bool has_case = is_case_shown_ && trial_;
+  if (has_case) document.live.stop_us = trial_->found()->decisive_us();
+  const bool has_result = is_paused_at_violation(document) ||
+                          (has_case && outcomes_->trial.verdict != TrialVerdict::pending);
+  if (!has_result && (has_case || document.timeline->cursor_us() < rerun.end_us)) return;
+  end_replay(document);
+  if (has_result || !rerun.was_playing) document.play(false);
+}
+
 void RemedyComparison::end_replay(RunDocument& document) {
-  if (std::exchange(is_replaying_, false)) document.set_speed(document.speed / replay_speedup);
+  if (!std::exchange(is_replaying_, false)) return;
+  document.set_speed(document.speed / replay_speedup);
+  rerun_.reset();
   document.live.is_replaying = false;
+  document.live.stop_us = never_us;
 }
 
 }  // namespace netsplit::ui

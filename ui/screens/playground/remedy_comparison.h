@@ -1,28 +1,26 @@
 // Compares a playground's run with the same faults on the other side of its remedy. While the
-// remedy is on, both outcomes are shown side by side. While it is off, the trial only says whether
-// a replay would be worth watching.
+// remedy is on, the run without it is shown beside it, in step. While it is off, the trial only
+// says whether a replay would be worth watching.
 #pragma once
 
-#include <array>
 #include <memory>
 #include <optional>
 
 #include "core/scenario/playgrounds/remedy_trial.h"
-#include "ui/diagrams/space_time/drawing.h"
 #include "ui/workspace/run_document.h"
 
 namespace netsplit::ui {
 
-// The same faults without the remedy and with it, each as a run of its own to draw.
 struct Outcomes {
-  struct Side {
-    RunDocument run;
-    SpaceTimeDrawing diagram;
-  };
-  TrialCase trial;  // its verdict is pending until the cursor has reached the end of the case
+  TrialCase trial;              // its verdict is pending until the cursor reaches the decisive time
   Time revealed_us = never_us;  // where the cursor was when the verdict appeared
-  std::array<Side, 2> sides;
+  RunDocument without;          // the same faults without the remedy
 };
+
+// Loads the scenario into a run that is drawn beside the scene's. Errors: as open_timeline.
+Status open_beside(RunDocument& other, const Scenario& scenario, const Scene& scene);
+// Moves that run to the scene's cursor. Returns false while it is still on its way.
+bool keep_in_step(RunDocument& other, const Scene& scene);
 
 // Null unless the playground has a remedy to replay, and that remedy is off.
 const Remedy* unused_remedy(const Scene& scene);
@@ -41,7 +39,6 @@ class RemedyComparison {
 
   // Null unless there are outcomes to show at the cursor.
   Outcomes* outcomes(const Scene& scene) const;
-  void close_outcomes() { is_closed_ = true; }
   // The trial's verdict, whether or not it is shown yet. Empty while there is no harm to try.
   std::optional<TrialVerdict> verdict() const;
   // The remedy has stopped some harm since the settings last changed.
@@ -53,6 +50,9 @@ class RemedyComparison {
 
   // Switches the remedy on, and plays this harm again. Errors: as switch_remedy.
   Status replay(RunDocument& document, const Incident& harm);
+  // Plays the user's latest faults again, after a setting has changed what they led to.
+  void replay_faults(RunDocument& document);
+  bool is_replaying_remedy() const { return is_replaying_ && !rerun_; }
   void end_replay(RunDocument& document);
 
  private:
@@ -60,9 +60,15 @@ class RemedyComparison {
   void open_trial(const Scene& scene);
   void follow_trial(const Scene& scene);
   void show_case(const Scene& scene);
-  void follow_sides(const Scene& scene);
+  void follow_outcomes(const Scene& scene);
   void begin_replay(RunDocument& document);
   void follow_replay(RunDocument& document);
+  void follow_rerun(RunDocument& document);
+
+  struct Rerun {
+    Time end_us = 0;
+    bool was_playing = false;
+  };
 
   OpenRun::RunKey run_{0, -1, 0};
   Time since_us_ = 0;                   // the trial ignores earlier harm
@@ -72,7 +78,7 @@ class RemedyComparison {
   std::unique_ptr<Outcomes> outcomes_;
   bool is_case_shown_ = false;     // `outcomes_` are those of `trial_`
   bool is_trial_refused_ = false;  // the remedy does not fit this run
-  bool is_closed_ = false;
+  std::optional<Rerun> rerun_;     // the replay is that of replay_faults()
   bool has_prevented_harm_ = false;
   bool is_replaying_ = false;
   bool has_rewound_ = false;

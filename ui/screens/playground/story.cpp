@@ -36,7 +36,9 @@ bool Story::follow(Workspace& workspace) {
     // A move was timed for the run as it was.
     if (awaits_timed_move(workspace)) workspace.live.plan = {};
     timed_move_count_ = 0;
-    note_changed_run(workspace);
+    if (note_changed_run(workspace) && !workspace.has_exercise() && !workspace.has_storyline())
+      comparison.replay_faults(workspace);
+    if (workspace.pending_seek) return false;
   }
   bool has_met_goal = assess_run(workspace);
   if (!workspace.has_exercise()) {
@@ -60,6 +62,7 @@ bool Story::follow(Workspace& workspace) {
   if (std::optional<TimedMoves> timed = guide.take_timed_moves()) {
     timed_move_count_ = timed->moves.size();
     make_moves(workspace, std::move(timed->moves));
+    if (assess_run(workspace)) has_met_goal = true;  // the first moves may be due at once
     if (!timed->will_meet_goal)
       workspace.say_toast(
           phrase("Waiting would not help now, so the move was made without a delay."));
@@ -71,7 +74,7 @@ bool Story::awaits_timed_move(const Scene& scene) const {
   return timed_move_count_ > 0 && scene.live.plan.size() == timed_move_count_;
 }
 
-void Story::note_changed_run(const Scene& scene) {
+bool Story::note_changed_run(const Scene& scene) {
   const bool is_same_past = std::get<0>(run_) == scene.generation();
   const AppliedInput* latest = latest_user_input(scene);
   if (!is_same_past) {
@@ -85,13 +88,19 @@ void Story::note_changed_run(const Scene& scene) {
 
   const Setup& setup = scene.session().setup();
   const std::optional<Setup> before = std::exchange(settings_, setup);
-  if (!before || before->protocol != setup.protocol || scene.live.is_replaying) return;
+  const bool has_remedy = is_remedy_on(scene.scenario, scene.session());
+  const bool is_switched = std::exchange(had_remedy_, has_remedy) != has_remedy;
+  if (!before || scene.live.is_replaying) return false;
+  bool has_changed = is_switched && remedy_of(scene.scenario)->is_replayed;
+  if (before->protocol != setup.protocol) return has_changed;
   for (const Knob& knob : scene.scenario.playground->knobs) {
     const ParameterInfo* info = find_setting(scene.session().protocol(), knob.name);
     if (info == nullptr || setting_value(*before, *info) == setting_value(setup, *info)) continue;
     changed_setting_ = knob.name;
     changed_s_ = scene.now_s;
+    has_changed = true;
   }
+  return has_changed;
 }
 
 std::string Story::notice(const Scene& scene) const {
@@ -99,7 +108,7 @@ std::string Story::notice(const Scene& scene) const {
   if (scene.now_s - changed_s_ > notice_life_s) return {};
   for (const Knob& knob : scene.scenario.playground->knobs) {
     if (knob.name != changed_setting_) continue;
-    return t("You changed \"{}\", so the run was replayed from its start with the same faults.",
+    return t("You changed \"{}\", so the run is replayed with the same faults.",
              {knob_title(scene.scenario, knob)});
   }
   return {};
@@ -163,7 +172,9 @@ bool Story::assess_run(Workspace& workspace) {
 
 // The run pauses once for each thing that the user does, however many violations follow.
 void Story::pause_at_new_violation(Workspace& workspace, Time since_us) const {
-  if (!workspace.is_playing() || workspace.live.is_replaying || workspace.has_exercise()) return;
+  if (!workspace.is_playing() || comparison.is_replaying_remedy() || workspace.has_exercise() ||
+      is_between_moments(workspace))
+    return;
   const Incident* first = first_incident_since_move(workspace, report_, LiveStatus::violated);
   if (first != nullptr && first->from_us > since_us) pause_at_violation(workspace);
 }

@@ -41,7 +41,8 @@ class Story {
   GoalGuide guide;
 
  private:
-  void note_changed_run(const Scene& scene);
+  // Returns true if the user has changed a setting.
+  bool note_changed_run(const Scene& scene);
   GoalEvidence evidence(const Scene& scene) const;
   bool assess_run(Workspace& workspace);
   void pause_at_new_violation(Workspace& workspace, Time since_us) const;
@@ -49,6 +50,7 @@ class Story {
   std::uint64_t opened_ = 0;
   OpenRun::RunKey run_{0, -1, 0};
   std::optional<Setup> settings_;  // of the run that was last followed
+  bool had_remedy_ = false;        // that run had its remedy on
 
   LiveReport report_;
   // The step, the quarter second, the evidence and the language.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -18,20 +17,6 @@
 
 namespace netsplit::ui {
 namespace {
-
-// A confirmation describes its goal's solution, so it may be false after another kind of fault.
-bool has_only_faults_of(const Workspace& workspace, const Goal& goal) {
-  if (!goal.solution) return false;
-  std::set<Action> planned;
-  for (const PlannedMove& move : goal.solution->moves) {
-    if (move.suggestion.strike) planned.insert(*move.suggestion.strike);
-    for (const Input& input : move.suggestion.then) planned.insert(input.action);
-  }
-  const std::vector<Input>& schedule = workspace.session().setup().script;
-  return std::all_of(schedule.begin(), schedule.end(), [&](const Input& input) {
-    return !is_users_fault(input) || planned.contains(input.action);
-  });
-}
 
 // A figure has no introduction, so the summary takes the sentence's place while there is no news.
 std::optional<std::string> quiet_caption(const Workspace& workspace, const StoryStatus& status) {
@@ -81,6 +66,8 @@ bool has_ended(const Workspace& workspace, const Story& story,
 // After its end, a built-in figure offers to begin again. Any other offers its first fault, as does
 // one whose reader has only switched on the remedy. A button that serves a goal takes its title.
 std::optional<StageAction> figure_move(const Workspace& workspace, const Story& story) {
+  if (workspace.live.stop_us != never_us && !workspace.live.is_replaying)
+    return authors_story_action(workspace);
   std::optional<StageAction> move = next_move(workspace, story);
   if (move && move->name == "status.pair")
     move->label = translated(workspace.scenario, story.goals.open_goal(workspace)->title);
@@ -130,6 +117,13 @@ std::string draw_story_controls(Workspace& workspace, const Story& story, const 
 
 }  // namespace
 
+std::optional<StageAction> authors_story_action(const Scene& scene) {
+  if (scene.live.stop_us == never_us || scene.is_playing()) return std::nullopt;
+  const bool has_begun = latest_user_input(scene) != nullptr;
+  return StageAction{"status.story", std::string(has_begun ? t("Continue") : t("Play the faults")),
+                     "play"};
+}
+
 bool continue_story_figure(Workspace& workspace, const Story& story) {
   if (story.is_busy() || workspace.pending_seek) return true;
   const std::optional<StageAction> move = next_move(workspace, story);
@@ -146,7 +140,8 @@ void draw_story_figure(Workspace& workspace, const Story& story, StoryStage& sta
   draw_figure_caption(workspace.controls, at.caption, story_caption(workspace, story));
   const std::string command = workspace.is_picture ? "" : draw_story_controls(workspace, story, at);
   end_region();
-  for (Input& input : stage.draw(workspace, story, at.stage)) workspace.apply(std::move(input));
+  for (Input& input : stage.draw(workspace, staged_runs(workspace, story), at.stage))
+    workspace.apply(std::move(input));
   (void)top_bar(workspace, at.head,
                 {.title = std::string(translated(workspace.scenario, workspace.scenario.title))});
   if (!command.empty()) workspace.command(command, {});

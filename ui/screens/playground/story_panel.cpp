@@ -64,7 +64,11 @@ PanelText panel_text(const Workspace& workspace, const Story& story) {
     text.note = translated(scenario, unblocking->hint);
   } else if (const Goal* goal = story.goals.confirmed(workspace)) {
     text.note = useless_replay_text(workspace, story);
-    if (text.note.empty()) text.note = translated(scenario, goal->confirmation);
+    const bool is_described = !goal->solution || goal->pair || has_only_faults_of(workspace, *goal);
+    if (text.note.empty()) {
+      text.note = is_described ? std::string(translated(scenario, goal->confirmation))
+                               : t("Goal met: {}.", {translated(scenario, goal->title)});
+    }
   } else if (has_open_goal) {
     text.note = missed_goal_text(workspace, story);
   }
@@ -76,11 +80,20 @@ bool is_suggestion(const std::optional<StageAction>& action) {
   return action && action->name.starts_with("suggestion.");
 }
 
-void draw_note(Workspace& workspace, std::string_view note, Column& column, float lines_min) {
+void draw_note(Workspace& workspace, std::string_view note, Column& column, float height_min) {
   const float top = column.y();
   column.paragraph(Type::body, palette().text, note);
   workspace.controls.add_text(OutlineRole::text, note);
-  column.advance(std::max(0.f, top + lines_min * face(Type::body).line - column.y()) + px(8));
+  column.advance(std::max(0.f, top + height_min - column.y()) + px(8));
+}
+
+// The notes share one height, so that the controls below them stay in place.
+float tallest_note(const Scenario& scenario, float width) {
+  const auto height = [&](std::string_view text) {
+    return draw::paragraph(nullptr, 0, 0, width, Type::body, 0, text);
+  };
+  return std::max({3 * face(Type::body).line, height(introduction_of(scenario)),
+                   height(translated(scenario, scenario.playground->conclusion))});
 }
 
 std::string draw_lesson_link(Workspace& workspace, Column& column) {
@@ -216,18 +229,17 @@ std::string draw_story_panel(Workspace& workspace, const Story& story, Column& c
   const auto take = [&](std::string wanted) {
     if (!wanted.empty()) command = std::move(wanted);
   };
-  const auto draw_note_and_link = [&] {
-    draw_note(workspace, text.note, column, compact ? 0 : 3);
-    if (text.is_finished) take(draw_lesson_link(workspace, column));
-  };
   draw_goals(workspace, story.goals, column, compact);
-  if (!compact) draw_note_and_link();
+  if (!compact)
+    draw_note(workspace, text.note, column, tallest_note(workspace.scenario, column.width()));
   take(draw_status(workspace, text, column, compact));
-  if (compact) draw_note_and_link();
+  if (compact) draw_note(workspace, text.note, column, 0);
+  if (compact && text.is_finished) take(draw_lesson_link(workspace, column));
   take(draw_suggestions(workspace, text, column, compact));
   knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
   take(draw_remedy_switch(workspace, column));
   chaos_switch(workspace, column);
+  if (!compact && text.is_finished) take(draw_lesson_link(workspace, column));
   if (const std::string notice = story.notice(workspace); !notice.empty()) {
     column.paragraph(Type::caption, palette().orange, notice);
     workspace.controls.add_text(OutlineRole::text, notice);

@@ -4,9 +4,11 @@
 #include <array>
 #include <cfloat>
 #include <cmath>
+#include <span>
 #include <string>
 #include <utility>
 
+#include "ui/diagrams/network/layout.h"
 #include "ui/diagrams/playground_picture.h"
 #include "ui/panels/figure_frame.h"
 #include "ui/screens/playground/event_pair.h"
@@ -18,22 +20,24 @@ namespace {
 
 struct StoryPlaces {
   Rect network;
-  std::array<Rect, 2> cards;  // the second has no width unless two outcomes are shown
+  Rect picture;  // either may be empty
 };
 
-// A phone has no room for the network beside two outcomes. A large network that needs no remedy
-// stands beside its picture.
-StoryPlaces story_places(const Scene& scene, const Rect& rect, bool has_outcomes) {
+// A low stage has room for only one of the two, and prefers cards to a picture. A large network
+// that needs no remedy stands beside its picture.
+StoryPlaces story_places(const Scene& scene, const Rect& rect, bool is_compared) {
+  const bool has_cards = !scene.views.shown().cards.empty();
   const bool is_small = rect.w < px(620) || rect.h < px(420);
-  const bool is_upright = rect.w < px(620) && rect.h > rect.w * 0.8f;
   const float gap = px(is_small ? 6 : 14);
+  const bool is_low = rect.h < px(330) && (is_compared || scene.has_storyline());
+  if (!has_second_picture(scene) || (is_low && has_cards)) return {rect, {}};
+  if (is_low) return {{}, rect.grown(-px(3))};
+  const bool is_upright = rect.w < px(620) && rect.h > rect.w * 0.8f;
   const bool is_large_network =
       scene.session().node_count() > 5 && !scene.scenario.playground->remedy;
   StoryPlaces at{rect, {}};
   Rect rest = rect;
-  if (has_outcomes && is_small) {
-    at.network = {};
-  } else if (!is_upright && (is_small || is_large_network)) {
+  if (!is_upright && (is_small || is_large_network) && !scene.has_storyline()) {
     at.network.w = std::round(rect.w * 0.5f);
     at.network.h = std::min(rect.h, at.network.w);
     at.network.y = std::round(rect.center().y - at.network.h / 2);
@@ -41,38 +45,61 @@ StoryPlaces story_places(const Scene& scene, const Rect& rect, bool has_outcomes
     rest = {at.network.right(), rect.center().y - height / 2, rect.w - at.network.w, height};
   } else {
     const bool is_simple = scene.session().node_count() <= 3 && !shows_clock_faces(scene);
-    at.network.h = std::round(rect.h * (is_simple ? 0.4f : is_upright ? 0.54f : 0.52f));
+    at.network.h = std::round(rect.h * (is_simple ? 0.44f : has_cards ? 0.58f : 0.53f));
     rest = Rect::between({rect.x, at.network.bottom() - gap}, rect.max());
   }
-  Rect& first = at.cards[0] = rest.grown(-gap);
-  first.h += gap / 2;
-  if (!has_outcomes) return at;
-  if (is_upright) {
-    first.h = std::round((first.h - gap) / 2);
-    at.cards[1] = {first.x, first.bottom() + gap, first.w, first.h};
-  } else {
-    first.w = std::round((first.w - gap) / 2);
-    at.cards[1] = {first.right() + gap, first.y, first.w, first.h};
-  }
+  at.picture = rest.grown(-gap);
+  at.picture.h += gap / 2;
   return at;
 }
 
-void draw_outcomes(Workspace& workspace, Outcomes& outcomes, const std::array<Rect, 2>& cards) {
-  const TrialCase& trial = outcomes.trial;
-  viz::Status verdict = viz::Status::plain;
-  if (trial.verdict == TrialVerdict::held) verdict = viz::Status::good;
-  if (trial.verdict == TrialVerdict::failed) verdict = viz::Status::bad;
-  const std::array titles{std::string(t("Without the remedy")),
-                          t("The same faults, with {}", {remedy_name(workspace)})};
-  const std::array tones{viz::Status::bad, verdict};
-  for (std::size_t i = 0; i < cards.size(); ++i) {
-    const Rect area = draw_picture_card(workspace.controls, cards[i], titles[i], tones[i]);
-    workspace.controls.add(i == 0 ? "outcome.without" : "outcome.with", cards[i]);
-    Outcomes::Side& side = outcomes.sides[i];
-    if (side.run.pending_seek) continue;
-    draw_playground_picture(side.run, side.diagram, ImGui::GetWindowDrawList(), area,
-                            {trial.from_us, trial.to_us});
-  }
+// Two runs stand above each other in an upright window, and wherever that makes their cards larger.
+bool are_stacked(const Scene& scene, const Rect& rect) {
+  if (rect.w < px(620)) return rect.h > rect.w * 0.7f;
+  if (has_second_picture(scene)) return false;
+  const std::vector<ImVec2> places = place_nodes(scene.scenario, scene.session(), 1);
+  const auto card_width = [&](ImVec2 pane) {
+    const auto layout =
+        lay_out_cards(scene, places, {0, 0, pane.x - px(12), pane.y - px(34)}, 1.6f);
+    float widest = 0;
+    for (std::size_t i = 0; layout && i < places.size(); ++i)
+      widest = std::max(widest, layout->sizes[i].x * layout->zoom);
+    return widest;
+  };
+  return card_width({rect.w, rect.h / 2}) >= card_width({rect.w / 2, rect.h});
+}
+
+// Returns the room below the title.
+Rect draw_run_title(Controls& controls, const StagedRun& staged, const Rect& rect) {
+  const Zoom zoom(rect.h < px(260) ? 1 : 1.15f);
+  const Rect band{rect.x, rect.y, rect.w, std::round(px(22))};
+  begin_region(&controls == &staged.run->controls ? "own title" : "other title", band,
+               palette().raised);
+  const Surface surface = ImGui::GetWindowDrawList();
+  const ImU32 ink = cells::ink(staged.tone, palette().text);
+  const Icon sign = cells::sign(staged.tone);
+  const float indent = px(sign == Icon::none ? 12 : 30);
+  draw_icon(surface, sign, {band.x + px(18), band.center().y}, px(12), ink);
+  draw::text_in(surface, {band.x + indent, band.y, band.w - indent, band.h}, Type::strong, ink,
+                staged.title);
+  controls.add_text(OutlineRole::heading, staged.title);
+  end_region();
+  return Rect::between({rect.x, band.bottom()}, rect.max());
+}
+
+// The text view lists only the workspace's nodes.
+void describe_cards(Controls& controls, const Scene& run) {
+  for (const viz::Card& card : run.views.shown().cards)
+    controls.add_text(OutlineRole::text,
+                      run.views.title_of(card.node) + ": " + card_text(card, run.elapsed_us()));
+}
+
+bool has_wall_clocks(const Scene& scene) {
+  const auto is_clock = [](const viz::Card& card) {
+    return card.value && card.value->kind == viz::Cell::Kind::clock;
+  };
+  const auto& cards = scene.views.shown().cards;
+  return shows_clock_faces(scene) || std::any_of(cards.begin(), cards.end(), is_clock);
 }
 
 bool has_vector_clocks(const Scene& scene) {
@@ -101,16 +128,14 @@ void draw_cone_legend(Rect row) {
   }
 }
 
-}  // namespace
-
 // A selection ends when its first event leaves the picture of the widest window.
-void StoryStage::choose_event(Workspace& workspace, const Rect& area) {
+void choose_event(RunDocument& workspace, const SpaceTimeDrawing& diagram, const Rect& area) {
   const Touch touch = touch_area(workspace.controls, "picture", area);
   workspace.controls.describe("picture", t("Select an event"));
   const ImVec2 pointer = ImGui::GetIO().MousePos;
   if (touch.pressed) {
     select_event_of_pair(workspace,
-                         diagram_.stamped_event_near(
+                         diagram.stamped_event_near(
                              workspace, area.contains(pointer) ? pointer : area.center(), area.w));
   }
   const EventIndex first_shown =
@@ -122,8 +147,26 @@ void StoryStage::choose_event(Workspace& workspace, const Rect& area) {
   workspace.compared_events = {};
 }
 
-void StoryStage::draw_picture(Workspace& workspace, const Rect& card) {
-  const bool is_selectable = selects_events(workspace);
+}  // namespace
+
+std::vector<StagedRun> staged_runs(Workspace& workspace, const Story& story) {
+  StagedRun own{.run = &workspace, .flag = story_status(workspace, story).flag};
+  Outcomes* outcomes = story.comparison.outcomes(workspace);
+  if (outcomes == nullptr || outcomes->without.pending_seek) return {own};
+  const TrialCase& trial = outcomes->trial;
+  own.title = t("With {}", {remedy_name(workspace)});
+  if (trial.verdict == TrialVerdict::held) own.tone = viz::Status::good;
+  if (trial.verdict == TrialVerdict::failed) own.tone = viz::Status::bad;
+  StagedRun without{&outcomes->without, std::string(t("Without the remedy"))};
+  if (workspace.timeline->cursor_us() >= trial.seen_us) {
+    without.tone = viz::Status::bad;
+    without.flag = flag_of(trial.harm);
+  }
+  return {without, own};
+}
+
+void StoryStage::draw_picture(RunDocument& workspace, Pane& pane, const Rect& card, bool is_own) {
+  const bool is_selectable = is_own && !workspace.has_storyline() && selects_events(workspace);
   std::string title = picture_title(workspace);
   if (is_selectable) {
     const bool awaits_second =
@@ -136,7 +179,7 @@ void StoryStage::draw_picture(Workspace& workspace, const Rect& card) {
     const Zoom zoom(1.15f);
     draw_cone_legend({card.x, card.y + px(7), card.w - px(16), px(24)});
   }
-  diagram_.has_axis = !is_selectable;
+  pane.diagram.has_axis = !is_selectable && !workspace.has_storyline();
   Period period = recent_period(workspace, area.w);
   const Trace& trace = workspace.timeline->trace();
   for (const EventIndex event : {workspace.selected_event, workspace.compared_events.second}) {
@@ -144,40 +187,75 @@ void StoryStage::draw_picture(Workspace& workspace, const Rect& card) {
     if (event >= trace.first() && event < trace.size() && trace[event].at_us < period.from_us)
       period = recent_period(workspace, FLT_MAX);
   }
-  draw_playground_picture(workspace, diagram_, ImGui::GetWindowDrawList(), area, period);
+  draw_playground_picture(workspace, pane.diagram, ImGui::GetWindowDrawList(), area, period);
   if (is_selectable)
-    choose_event(workspace, area);
+    choose_event(workspace, pane.diagram, area);
   else
     workspace.controls.add("picture", area);
 }
 
-std::vector<Input> StoryStage::draw(Workspace& workspace, const Story& story, const Rect& rect) {
+// A message of the other run does not exist in the user's, so that run offers no faults for one.
+std::vector<Input> StoryStage::draw_run(Workspace& workspace, const StagedRun& staged,
+                                        const Rect& rect) {
   static constexpr std::array clock_faults{Action::clock_step, Action::clock_ntp, Action::pause,
                                            Action::crash,      Action::cut,       Action::drop,
                                            Action::delay};
-  Outcomes* outcomes = story.comparison.outcomes(workspace);
-  const StoryPlaces at = story_places(workspace, rect, outcomes != nullptr);
-  workspace.places.views = at.cards[0];
+  static constexpr std::array node_faults{Action::pause, Action::crash, Action::isolate,
+                                          Action::cut};
+  RunDocument& run = *staged.run;
+  const bool is_own = &run == &workspace;
+  Pane& pane = is_own ? own_ : other_;
+  const StoryPlaces at = story_places(run, rect, !staged.title.empty());
+  if (!is_own) {
+    run.places = workspace.places;
+    run.controls.begin_frame();
+    describe_cards(workspace.controls, run);
+  }
+  run.places.views = at.picture;
   std::vector<Input> chosen;
   if (at.network.h > 0) {
-    begin_region("lesson network", at.network, palette().ground);
-    network_.bare = network_.large = network_.is_calm = true;
-    network_.turned_clock = picker_.turned_clock();
-    network_.arrange(workspace, at.network, workspace.network, false);
-    network_.draw(workspace, ImGui::GetWindowDrawList(), workspace.network);
-    const Offers offers =
-        fault_offers(workspace, shows_clock_faces(workspace) ? clock_faults : common_faults());
-    chosen = picker_.frame(workspace, workspace.controls, network_, at.network, offers);
+    begin_region(is_own ? "lesson network" : "other network", at.network, palette().ground);
+    NetworkDrawing& network = pane.network;
+    network.bare = network.large = network.is_calm = true;
+    network.flag = staged.flag;
+    network.turned_clock = pane.picker.turned_clock();
+    network.arrange(run, at.network, run.network, false);
+    network.draw(run, ImGui::GetWindowDrawList(), run.network);
+    std::span<const Action> faults = has_wall_clocks(run) ? clock_faults : common_faults();
+    if (!is_own) faults = node_faults;
+    chosen = pane.picker.frame(run, run.controls, network, at.network, fault_offers(run, faults));
     end_region();
   }
-  const Rect& last = at.cards[outcomes != nullptr ? 1 : 0];
-  begin_region("playground picture", Rect::between(at.cards[0].min(), last.max()).grown(px(1)),
-               palette().ground);
-  if (outcomes != nullptr)
-    draw_outcomes(workspace, *outcomes, at.cards);
-  else
-    draw_picture(workspace, at.cards[0]);
-  end_region();
+  if (at.picture.h > 0) {
+    begin_region(is_own ? "playground picture" : "other picture", at.picture.grown(px(1)),
+                 palette().ground);
+    draw_picture(run, pane, at.picture, is_own);
+    end_region();
+  }
+  return chosen;
+}
+
+std::vector<Input> StoryStage::draw(Workspace& workspace, const std::vector<StagedRun>& runs,
+                                    const Rect& rect) {
+  if (runs.size() == 1) return draw_run(workspace, runs.front(), rect);
+  constexpr float gap_css = 4;
+  const bool is_stacked = are_stacked(workspace, rect);
+  Rect half = rect;
+  (is_stacked ? half.h : half.w) = std::floor((is_stacked ? rect.h : rect.w - px(gap_css)) / 2);
+  std::vector<Input> chosen;
+  for (const StagedRun& staged : runs) {
+    const bool is_first = &staged == runs.data();
+    const Rect room = draw_run_title(workspace.controls, staged, half);
+    workspace.controls.add(is_first ? "outcome.without" : "outcome.with", half);
+    for (Input& input : draw_run(workspace, staged, room)) chosen.push_back(std::move(input));
+    if (is_first && !is_stacked) {
+      begin_region("story divider", {half.right(), rect.y, rect.w - 2 * half.w, rect.h},
+                   palette().line);
+      end_region();
+    }
+    half.x = is_stacked ? rect.x : rect.right() - half.w;
+    half.y = is_stacked ? rect.bottom() - half.h : rect.y;
+  }
   return chosen;
 }
 

@@ -18,6 +18,10 @@ namespace {
 
 constexpr std::string_view disturbed_status = "disturbed";
 
+std::string label_with_time(const Phrase& label, Time at_us) {
+  return t("{} at {}", {capitalized(translated(label)), clock_text(at_us, 1)});
+}
+
 std::string price_text(const TrialCase& trial) {
   if (trial.failed_requests > 0) {
     return translated(plural(static_cast<std::uint64_t>(trial.failed_requests),
@@ -33,19 +37,19 @@ std::string price_text(const TrialCase& trial) {
 
 // The verdict gives way to later trouble, and to the status of a run that plays on.
 std::optional<StoryStatus> trial_status(const Scene& scene, const Story& story) {
-  constexpr Time verdict_shown_s = 6;
   const Outcomes* outcomes = story.comparison.outcomes(scene);
   if (outcomes == nullptr || outcomes->trial.verdict == TrialVerdict::pending) {
     if (!scene.live.is_replaying) return std::nullopt;
-    return StoryStatus{disturbed_status, viz::Status::plain, std::string(t("Replaying")),
-                       t("Your faults strike again, this time with {}.", {remedy_name(scene)})};
+    return StoryStatus{
+        disturbed_status, viz::Status::plain, std::string(t("Replaying")),
+        story.comparison.is_replaying_remedy()
+            ? t("Your faults strike again, this time with {}.", {remedy_name(scene)})
+            : std::string(t("Your faults strike again, this time with the new setting."))};
   }
   const TrialCase& trial = outcomes->trial;
-  const Time second_us = playback_second_us(scene.scenario);
   const Time shown_us = scene.timeline->cursor_us() - outcomes->revealed_us;
   const std::optional<Incident>& cause = story.report().cause;
-  if (shown_us > verdict_shown_s * second_us ||
-      ((scene.is_playing() || shown_us > 0) && cause && cause->from_us > trial.to_us))
+  if ((scene.is_playing() || shown_us > 0) && cause && cause->from_us > trial.to_us)
     return std::nullopt;
   if (trial.verdict == TrialVerdict::failed) {
     return StoryStatus{enumerator_name_of(trial.harm.kind), viz::Status::bad,
@@ -56,11 +60,15 @@ std::optional<StoryStatus> trial_status(const Scene& scene, const Story& story) 
     return StoryStatus{disturbed_status, viz::Status::plain, std::string(t("Not tested")),
                        translated(trial.sentence)};
   }
-  return StoryStatus{enumerator_name_of(LiveStatus::prevented), viz::Status::good,
+  StoryStatus status{enumerator_name_of(LiveStatus::prevented), viz::Status::good,
                      t("Stopped by {}", {remedy_name(scene)}),
-                     trial.sentence.empty() ? std::string(t("The same faults did no harm."))
-                                            : translated(trial.sentence),
+                     std::string(t("The same faults did not cause that failure again.")),
                      price_text(trial)};
+  if (!trial.defence || trial.defence->at_us > scene.timeline->cursor_us()) return status;
+  if (!trial.sentence.empty()) status.sentence = translated(trial.sentence);
+  status.flag = {trial.defence->node, label_with_time(trial.defence->label, trial.defence->at_us),
+                 status.tone};
+  return status;
 }
 
 std::string standing_faults_text(const Session& session, const StandingFaults& faults) {
@@ -136,6 +144,7 @@ StoryStatus calm_status(const Scene& scene, const Story& story) {
         t("No violation for {}", {clock_text(scene.timeline->cursor_us() - violation->to_us, 0)});
     status.sentence =
         t("The violation at {} remains part of this run.", {clock_text(violation->from_us, 1)});
+    status.flag = flag_of(*violation);
     return status;
   }
   if (story.has_survived_by_luck(scene)) {
@@ -152,7 +161,7 @@ StoryStatus calm_status(const Scene& scene, const Story& story) {
     status.headline = t("Recovered");
     status.sentence = report.cause->kind == LiveStatus::blocked
                           ? t("{} is no longer blocked.", {name})
-                          : t("The requests of {} succeed again.", {name});
+                          : t("{}'s requests succeed again.", {name});
   } else if (has_warning) {
     status.sentence = view->note;
   } else if (const Goal* goal = story.guide.goal(); goal != nullptr && goal->pair) {
@@ -169,15 +178,11 @@ StoryStatus troubled_status(const Scene& scene, const LiveReport& report) {
       enumerator_name_of(report.status), viz::Status::warning, {}, translated(cause.sentence)};
   if (report.status == LiveStatus::violated) {
     status.tone = viz::Status::bad;
-    const auto is_earlier = [&](const Incident& one) {
-      return one.kind == cause.kind &&
-             one.from_us < cause.from_us - playback_second_us(scene.scenario);
-    };
-    status.headline = std::any_of(report.incidents.begin(), report.incidents.end(), is_earlier)
-                          ? t("Violated again")
-                          : t("Violated");
+    status.flag = flag_of(cause);
+    status.headline = status.flag->text;
   } else if (report.status == LiveStatus::blocked) {
-    status.headline = t("Blocked");
+    status.flag = flag_of(cause);
+    status.headline = status.flag->text;
   } else if (report.is_total_outage) {
     status.headline = t("Unavailable");
   } else {
@@ -187,6 +192,15 @@ StoryStatus troubled_status(const Scene& scene, const LiveReport& report) {
 }
 
 }  // namespace
+
+NetworkDrawing::Flag flag_of(const Incident& incident) {
+  if (incident.kind != LiveStatus::violated)
+    return {incident.node, t("Blocked since {}", {clock_text(incident.from_us, 1)}),
+            viz::Status::warning};
+  if (incident.label.empty())
+    return {incident.node, t("Failure at {}", {clock_text(incident.from_us, 1)}), viz::Status::bad};
+  return {incident.node, label_with_time(incident.label, incident.from_us), viz::Status::bad};
+}
 
 std::string remedy_name(const Scene& scene) {
   return std::string(translated(scene.scenario, scene.scenario.playground->remedy->name));

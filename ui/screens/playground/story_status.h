@@ -1,9 +1,11 @@
 // A playground's status in words. It describes the run at the cursor, and nothing else.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
+#include "ui/diagrams/network/drawing.h"
 #include "ui/screens/playground/story.h"
 
 namespace netsplit::ui {
@@ -16,7 +18,11 @@ struct StoryStatus {
   std::string sentence;
   std::string price = {};    // of a remedy that has held; empty if it had none
   bool is_settling = false;  // no fault stands, but no later request has succeeded yet
+  std::optional<NetworkDrawing::Flag> flag = {};  // the incident that the sentence is about
 };
+
+// Names the incident and its time, beside its node.
+NetworkDrawing::Flag flag_of(const Incident& incident);
 
 // Requires: the open scenario is a playground, and the story has followed it.
 StoryStatus story_status(const Scene& scene, const Story& story);

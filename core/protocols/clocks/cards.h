@@ -1,0 +1,81 @@
+// The cards: each process's clock, and its latest event. With the optional view "neighbours", a
+// card also relates that event to the latest event of the process before it.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "core/protocols/clocks/views.h"
+#include "core/protocols/parts/cards.h"
+
+namespace netsplit::clocks {
+
+// Vector clocks are exact, so they tell the true order whichever kind of clock is shown.
+inline void add_order(const std::string& other_name, const Stamp& other, const Stamp& own,
+                      StampKind kind, viz::CardWriter& card) {
+  if (!is_out_of_order(other, own, StampKind::vector))
+    return card.item(phrase("After {}", {other_name}));
+  if (!is_out_of_order(own, other, StampKind::vector))
+    return card.item(phrase("Before {}", {other_name}));
+  if (kind == StampKind::vector || own.lamport == other.lamport)
+    return card.item(phrase("Concurrent with {}", {other_name}), viz::Status::good);
+  const std::vector<Phrase> values{std::min(own.lamport, other.lamport),
+                                   std::max(own.lamport, other.lamport), other_name};
+  card.item(phrase("{} < {}, yet unrelated to {}", values), viz::Status::bad);
+}
+
+// Requires: the stamps and their marks have been added.
+template <class P>
+void add_latest_event(const View<P>& world, NodeId id, const Stamp& stamp, StampKind kind,
+                      const viz::Views& views, viz::CardWriter& card) {
+  const Trace& trace = world.trace();
+  const auto latest =
+      std::find_if(views.stamps.rbegin(), views.stamps.rend(),
+                   [&](const viz::Stamp& one) { return trace[one.event].node == id; });
+  if (latest == views.stamps.rend()) return;
+  const Phrase time = kind == StampKind::wall     ? time_in_tenths(stamp.wall_us)
+                      : kind == StampKind::vector ? vector_text(stamp.vector)
+                                                  : std::to_string(stamp.lamport);
+  if (trace[latest->event].kind != EventKind::deliver) {
+    bool has_sent = false;
+    viz::for_each_event<News>(world, views, EventKind::send, [&](const Event& event, const News&) {
+      has_sent = has_sent || event.step == trace[latest->event].step;
+    });
+    return card.item(has_sent ? phrase("Sent at {}", {time}) : phrase("Event at {}", {time}));
+  }
+  card.item(phrase("Received at {}", {time}));
+  for (const viz::Mark& mark : views.marks) {
+    if (mark.event != latest->event || mark.status == viz::Status::plain) continue;
+    card.item(mark.status == viz::Status::bad ? phrase("Before it was sent")
+                                              : phrase("After it was sent"),
+              mark.status);
+  }
+}
+
+template <class P>
+void add_cards(const View<P>& world, viz::Views& views) {
+  const StampKind kind = views.wants("vector")    ? StampKind::vector
+                         : views.wants("lamport") ? StampKind::lamport
+                                                  : StampKind::wall;
+  const bool has_order = views.wants("neighbours");
+  std::string previous_name;
+  const Stamp* previous = nullptr;
+  world.template for_each<Process>([&](NodeId id, const Process& process) {
+    viz::CardWriter card(views, id, 2);
+    const Stamp now{process.disk.lamport, process.disk.vector, process.disk.hybrid, 0};
+    card.value(kind == StampKind::wall
+                   ? viz::clock(world.wall(id), viz::real_time_ppm + world.wall_drift_ppm(id))
+                   : cell_of(now, kind));
+    const std::vector<Stamp>& given = process.disk.given.value;
+    if (!given.empty() && views.trace != nullptr) {
+      add_latest_event(world, id, given.back(), kind, views, card);
+      if (has_order && previous != nullptr)
+        add_order(previous_name, *previous, given.back(), kind, card);
+    }
+    previous_name = world.name(id);
+    previous = given.empty() ? nullptr : &given.back();
+  });
+}
+
+}  // namespace netsplit::clocks

@@ -1,0 +1,75 @@
+// The cards: the lease as the lock service and each client see it, and the text in storage.
+#pragma once
+
+#include <string>
+#include <utility>
+
+#include "core/protocols/lease_lock/views.h"
+#include "core/protocols/parts/cards.h"
+
+namespace netsplit::lease_lock {
+
+template <class P>
+void add_client_card(const View<P>& world, NodeId id, const Client& client, NodeId holder,
+                     viz::Views& views) {
+  viz::CardWriter card(views, id, 1);
+  card.token(client.token);
+  if (client.state == Client::State::waiting) return card.note(phrase("Waits for the lock"));
+  if (client.state != Client::State::idle) {
+    if (id == holder) return card.item(phrase("Holds the lock"), viz::Status::good);
+    return card.item(phrase("“I hold the lock”"), viz::Status::warning);
+  }
+  if (const OperationRecord* write = latest_operation(world, id))
+    card.note(write->outcome == Outcome::ok ? phrase("Has written")
+                                            : phrase("Write not confirmed"));
+}
+
+// Storage remembers neither a rejection nor an overwritten text, so both come from its responses.
+template <class P>
+void add_storage_card(const View<P>& world, NodeId id, const Storage& storage, viz::Views& views) {
+  viz::CardWriter card(views, id, 3);
+  if (storage.disk.value == nobody) return card.note(phrase("Empty"));
+  NodeId newest_writer;
+  viz::for_each_event<Written>(world, views, EventKind::send, [&](const Event& event, Written m) {
+    if (m.token == storage.disk.highest) newest_writer = event.peer;
+  });
+  const std::string writer = world.name(storage.disk.value);
+  if (storage.disk.token == storage.disk.highest) {
+    card.item(phrase("{}'s text", {writer}));
+  } else {
+    if (newest_writer != nobody)
+      card.item(phrase("{}'s text", {world.name(newest_writer)}), viz::removed());
+    card.item(phrase("{}'s stale text", {writer}), viz::Status::bad);
+  }
+  if (world.params().fencing != Fencing::token) return;
+  card.item(phrase("Highest token"), viz::token(storage.disk.highest));
+  Token rejected;
+  viz::for_each_event<Rejected>(world, views, EventKind::send, [&](const Event&, Rejected m) {
+    if (m.highest == storage.disk.highest) rejected = m.token;
+  });
+  if (rejected == Token{}) return;
+  card.item(phrase("Rejected: {} < {}", {rejected.value, storage.disk.highest.value}),
+            viz::Status::good);
+}
+
+template <class P>
+void add_cards(const View<P>& world, viz::Views& views) {
+  NodeId holder;
+  world.template for_each<LockService>([&](NodeId id, const LockService& service) {
+    holder = service.holder;
+    viz::CardWriter card(views, id, 1);
+    card.token(service.token);
+    if (!service.disk.leased) return card.note(phrase("Free"));
+    viz::for_each_timer<LeaseOver>(world, id, [&](LeaseOver, viz::Cell left) {
+      card.item(
+          holder == nobody ? phrase("Old lease:") : phrase("{}'s lease:", {world.name(holder)}),
+          std::move(left));
+    });
+  });
+  world.template for_each<Client>(
+      [&](NodeId id, const Client& client) { add_client_card(world, id, client, holder, views); });
+  world.template for_each<Storage>(
+      [&](NodeId id, const Storage& storage) { add_storage_card(world, id, storage, views); });
+}
+
+}  // namespace netsplit::lease_lock

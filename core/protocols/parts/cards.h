@@ -1,0 +1,37 @@
+// What the cards of the built-in protocols share.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "core/protocols/parts/notable_cases.h"
+#include "core/sim/data_views.h"
+
+namespace netsplit {
+
+inline bool wants_cards(viz::Views& views) { return wants_picture(views, "cards"); }
+
+inline std::string dollars(std::int64_t amount) { return "$" + std::to_string(amount); }
+
+// The latest of the client's recent operations that `accepts(record)` is true for, or null.
+template <class Accepts>
+const OperationRecord* latest_operation(const RunView& world, NodeId client, Accepts accepts) {
+  for (std::int64_t i = world.history().size() - 1; i >= viz::first_recent_operation(world); --i) {
+    const OperationRecord& record = world.history()[i];
+    if (record.client == client && accepts(record)) return &record;
+  }
+  return nullptr;
+}
+
+inline const OperationRecord* latest_operation(const RunView& world, NodeId client) {
+  return latest_operation(world, client, [](const OperationRecord&) { return true; });
+}
+
+// How long the operation has taken. The stopwatch runs while the operation is pending.
+inline viz::Cell time_taken(const RunView& world, const OperationRecord& record) {
+  const bool is_pending = record.outcome == Outcome::pending;
+  return viz::stopwatch((is_pending ? world.now_us() : record.completed_us) - record.invoked_us,
+                        is_pending);
+}
+
+}  // namespace netsplit

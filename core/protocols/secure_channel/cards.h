@@ -1,0 +1,67 @@
+// The cards: the latest transfer as its author wrote it, as the attacker passed it on, and as the
+// bank received it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "core/protocols/parts/cards.h"
+#include "core/protocols/secure_channel/views.h"
+
+namespace netsplit::secure_channel {
+
+inline Phrase payment(const RunView& world, NodeId payee, std::int64_t amount) {
+  const bool is_node = payee.value >= 0 && payee.value < world.node_count();
+  return phrase("{} to {}", {dollars(amount), is_node ? world.name(payee) : "?"});
+}
+
+template <class P>
+void add_cards(const View<P>& world, viz::Views& views) {
+  const Params& params = world.params();
+  bool has_payer = false;
+  world.template for_each<Client>([&](NodeId id, const Client&) {
+    const OperationRecord* paid = latest_operation(world, id);
+    if (paid == nullptr && has_payer) return;  // it is only a payee
+    has_payer = true;
+    viz::CardWriter card(views, id, 2);
+    if (paid == nullptr) return;
+    const NodeId payee{static_cast<std::int32_t>(paid->operation.key)};
+    card.item(payment(world, payee, paid->operation.argument));
+    if (params.authentication) card.note(phrase("With a MAC"));
+  });
+  world.template for_each<Attacker>([&](NodeId id, const Attacker&) {
+    viz::CardWriter card(views, id, 2);
+    std::optional<Transfer> sent;
+    viz::for_each_event<Transfer>(world, views, EventKind::send,
+                                  [&](const Event& event, const Transfer& m) {
+                                    if (event.node == id) sent = m;
+                                  });
+    if (!sent) return;
+    const Phrase passed_on = payment(world, sent->text.payee, sent->text.amount);
+    if (attack_behind(*sent, false) == nullptr) return card.item(passed_on);
+    const Text& written = sent->origin.value.text;
+    card.item(payment(world, written.payee, written.amount), viz::removed());
+    card.item(passed_on, viz::Status::warning);
+  });
+  world.template for_each<Bank>([&](NodeId id, const Bank& bank) {
+    viz::CardWriter card(views, id, 2);
+    std::optional<Transfer> received;
+    viz::for_each_event<Transfer>(world, views, EventKind::deliver,
+                                  [&](const Event& event, const Transfer& m) {
+                                    if (event.node == id) received = m;
+                                  });
+    if (!received) return card.note(phrase("No transfers"));
+    const Phrase transfer = payment(world, received->text.payee, received->text.amount);
+    if (bank.disk.transfers.empty() || bank.disk.transfers.back().text != received->text) {
+      card.item(transfer, viz::removed());
+      const bool is_forged = params.authentication && !tag_fits(*received);
+      return card.item(is_forged ? phrase("Rejected: wrong MAC") : phrase("Rejected"),
+                       viz::Status::good);
+    }
+    const bool is_attack = attack_behind(*received, false) != nullptr;
+    card.item(transfer);
+    card.item(phrase("Paid"), is_attack ? viz::Status::bad : viz::Status::good);
+  });
+}
+
+}  // namespace netsplit::secure_channel

@@ -1,0 +1,67 @@
+// The cards: the orders that wait, the coordinator's votes, and each shard's lock.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+
+#include "core/protocols/parts/cards.h"
+#include "core/protocols/two_phase_commit/views.h"
+
+namespace netsplit::two_phase_commit {
+
+// Requires: the bars of the shards' doubts have been added.
+inline void add_shard_card(const RunView& world, NodeId id, const Shard& shard, viz::Views& views) {
+  viz::CardWriter card(views, id, 2);
+  if (!shard.lock.held()) {
+    if (shard.disk.log.entries.empty()) return card.note(phrase("Unlocked"));
+    const auto& [record, order] = shard.disk.log.entries.back();
+    if (record == Record::prepared) return card.item(phrase("Order {} voted yes", {order}));
+    card.item(record == Record::committed ? phrase("Order {} committed", {order})
+                                          : phrase("Order {} aborted", {order}));
+    return card.note(phrase("Unlocked"));
+  }
+  const auto doubt = std::find_if(views.bars.begin(), views.bars.end(), [&](const viz::Bar& bar) {
+    return bar.node == id && bar.to_us == never_us;
+  });
+  const Phrase locked = phrase("Locked by #{}", {*shard.lock.owner});
+  if (!shard.blocked() || doubt == views.bars.end()) {
+    card.item(locked);
+    return card.note(phrase("Voted yes"));
+  }
+  card.item(locked, viz::Status::warning);
+  card.item(phrase("In doubt"),
+            viz::with_status(doubt->status, viz::stopwatch(world.now_us() - doubt->from_us)));
+}
+
+template <class P>
+void add_cards(const View<P>& world, viz::Views& views) {
+  std::int64_t shards = 0;
+  world.template for_each<Shard>([&](NodeId id, const Shard& shard) {
+    add_shard_card(world, id, shard, views);
+    ++shards;
+  });
+  world.template for_each<Coordinator>([&](NodeId id, const Coordinator& coordinator) {
+    viz::CardWriter card(views, id, 2);
+    if (coordinator.open.empty()) return;
+    const auto& [order, round] = *coordinator.open.rbegin();
+    if (round.committed) return card.item(phrase("Commit order {}", {order}), viz::Status::good);
+    card.note(phrase("Votes for order {}", {order}));
+    card.item({}, viz::bar(shards - std::ssize(round.awaited), shards));
+  });
+  world.template for_each<Client>([&](NodeId id, const Client& client) {
+    viz::CardWriter card(views, id, 3);
+    for (const Transaction order : client.waiting) {
+      card.item(phrase("Order {} waits", {order}),
+                client.waiting.size() > 1 ? viz::Status::warning : viz::Status::plain);
+    }
+    const OperationRecord* last = latest_operation(world, id);
+    if (last == nullptr || last->outcome == Outcome::pending) return;
+    if (last->outcome == Outcome::unknown)
+      return card.item(phrase("No answer"), viz::Status::warning);
+    if (last->outcome == Outcome::failed)
+      return card.item(phrase("Order {} aborted", {last->result}));
+    card.item(phrase("Order {} committed", {last->result}), viz::Status::good);
+  });
+}
+
+}  // namespace netsplit::two_phase_commit

@@ -1,0 +1,139 @@
+// Nodes as cards: what a script and the parts put into them, and where they give way to shapes.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <string>
+
+#include "core/library/library.h"
+#include "tests/ui/browser_tab.h"
+#include "tests/ui/drawn_text.h"
+#include "ui/screen_picture.h"
+
+namespace netsplit::ui::cards_test {
+namespace {
+
+using nlohmann::json;
+
+// Each desk gets a ticket every second, and keeps only the last two.
+std::string desks_code(int desks, const std::string& card) {
+  return R"(
+    export class Desk {
+      issued = 0;
+      start(ctx) { ctx.after("1s", "tick"); }
+      tick(ctx) { this.issued += 1; ctx.after("1s", "tick"); }
+    }
+    export const scenario = { nodes: [{ name: "desk", role: "desk", count: )" +
+         std::to_string(desks) + R"( }], until: "10s" };
+    const tickets = (desk) => [desk.issued - 1, desk.issued].filter((n) => n > 0)
+      .map((n) => n < desk.issued ? { removed: `ticket ${n}` } : `ticket ${n}`);
+    export const views = (world) => [{ cards: world.all(Desk).map((desk) => ()" +
+         card + ")) }];";
+}
+
+const std::string ticket_card = "{ node: desk.node, value: desk.issued, items: tickets(desk) }";
+
+void open_desks(BrowserTab& tab, const std::string& code) {
+  const Status opened = tab.window().app->open_file(code, "desks.js");
+  REQUIRE_MESSAGE(opened.ok(), opened.error());
+  tab.command("lab");
+  tab.command("code:close");
+  tab.command("seek:3500000");
+}
+
+bool is_drawn(const std::string& text) {
+  const std::vector<DrawnText> all = TextReader::read_frame();
+  return std::any_of(all.begin(), all.end(),
+                     [&](const DrawnText& one) { return one.text.find(text) != text.npos; });
+}
+
+void check_cards_apart(const Workspace& workspace) {
+  const std::vector<Rect>& cards = workspace.network.cards;
+  for (auto card = cards.begin(); card != cards.end(); ++card) {
+    CHECK(workspace.places.canvas.contains(card->min()));
+    CHECK(workspace.places.canvas.contains(card->max()));
+    for (auto other = cards.begin(); other != card; ++other) CHECK_FALSE(card->overlaps(*other));
+  }
+}
+
+}  // namespace
+
+TEST_CASE("cards: a script's items appear, change and vanish with the run") {
+  BrowserTab tab(1366, 768);
+  open_desks(tab, desks_code(2, ticket_card));
+  CHECK(tab.window().seen()["nodes"][0]["card"] == "3; ticket 2 (struck through); ticket 3");
+  CHECK(is_drawn("ticket 3"));
+  CHECK_FALSE(is_drawn("ticket 1"));
+  CHECK(picture::to_svg(saved_picture(tab.workspace())).find(">ticket 3<") != std::string::npos);
+  const json before = tab.window().seen()["nodes"][0];
+  tab.command("seek:1500000");
+  const json after = tab.window().seen()["nodes"][0];
+  CHECK(after["card"] == "1; ticket 1");
+  CHECK_FALSE(is_drawn("ticket 3"));
+  for (const char* key : {"x", "y", "w", "h"}) CHECK(before[key] == after[key]);
+
+  // The corner of a card belongs to its node.
+  tab.window().click(after["x"].get<double>() + after["w"].get<double>() / 2 - 6,
+                     after["y"].get<double>() + after["h"].get<double>() / 2 - 6);
+  CHECK(tab.window().seen()["nodes"][0]["selected"] == true);
+}
+
+TEST_CASE("cards: many nodes, or little room, bring the shapes back") {
+  const auto has_cards = [](float width, float height, int desks) {
+    BrowserTab tab(width, height);
+    open_desks(tab, desks_code(desks, ticket_card));
+    check_cards_apart(tab.workspace());
+    CHECK(tab.window().seen()["nodes"][0].contains("card"));  // the text view keeps them
+    return !tab.workspace().network.cards.empty();
+  };
+  CHECK(has_cards(1366, 768, 4));
+  CHECK_FALSE(has_cards(1920, 1200, 13));
+  CHECK_FALSE(has_cards(360, 640, 8));
+}
+
+TEST_CASE("cards: a script's faulty card is refused with its place") {
+  for (const auto& [card, message] : {std::pair("{ value: 1 }", "cards[0]"),
+                                      {"{ node: 'desk1' }", "at most one card for each node"},
+                                      {"{ node: desk.node, lines: 9 }", "cards[0].lines"},
+                                      {"{ node: desk.node, item: [] }", "items"}}) {
+    BrowserTab tab(1366, 768);
+    open_desks(tab, desks_code(2, card));
+    const std::string views = tab.window().seen()["views"].dump();
+    CHECK_MESSAGE(views.find(message) != views.npos, views);
+    CHECK(tab.workspace().network.cards.empty());
+  }
+}
+
+TEST_CASE("cards: a design's database shows its rows") {
+  BrowserTab tab(1366, 768);
+  open_desks(tab, R"(
+    import { Client, Database, design } from "netsplit/parts";
+    export const scenario = design({
+      buyer: Client.with({ calls: 1, call: ({ db }) => db.insert("stock", { id: "mug", left: 3 }) }),
+      db: Database,
+    });)");
+  CHECK(tab.window().node("db")["card"] == "mug: left=3");
+  CHECK(is_drawn("mug: left=3"));
+}
+
+TEST_CASE("cards: those of the playgrounds fit on a laptop and on a phone") {
+  for (const ImVec2 size : {ImVec2(1366, 768), ImVec2(390, 844)}) {
+    for (const Scenario& scenario : playgrounds()) {
+      CAPTURE(scenario.id);
+      CAPTURE(size.x);
+      BrowserTab tab(size.x, size.y, "#" + scenario.id);
+      tab.rest();
+      CHECK(tab.workspace().network.cards.empty() == tab.workspace().views.shown().cards.empty());
+      check_cards_apart(tab.workspace());
+    }
+  }
+}
+
+TEST_CASE("cards: their text is translated") {
+  BrowserTab tab(720, 600, "#fig-idempotency", true);
+  tab.command("language:de");
+  tab.command("seek:4500000");
+  CHECK(tab.window().node("ada")["card"].get<std::string>().find("Bestätigt") != std::string::npos);
+  tab.command("language:en");
+}
+
+}  // namespace netsplit::ui::cards_test

@@ -1,0 +1,17 @@
+// A storyline as a scene: its cards, one sentence, the button that leads to the next moment, and a
+// slider over all moments.
+#pragma once
+
+#include "ui/screens/playground/story_stage.h"
+#include "ui/screens/playground/storyline_player.h"
+
+namespace netsplit::ui {
+
+// Draws the whole window, and carries out what the reader does.
+void draw_storyline_figure(Workspace& workspace, const Story& story, StorylinePlayer& player,
+                           StoryStage& stage, const Rect& window);
+
+void write_storyline(JsonBuilder& out, Workspace& workspace, const Story& story,
+                     const StorylinePlayer& player);
+
+}  // namespace netsplit::ui

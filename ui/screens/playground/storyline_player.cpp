@@ -1,0 +1,123 @@
+#include "ui/screens/playground/storyline_player.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/scenario/playgrounds/remedy.h"
+#include "ui/screens/playground/goal_guide.h"
+#include "ui/screens/playground/goals.h"
+#include "ui/screens/playground/remedy_comparison.h"
+#include "ui/workspace/link_view.h"
+
+namespace netsplit::ui {
+namespace {
+
+const std::vector<StoryMoment>& moments_of(const Scene& scene) {
+  return scene.scenario.playground->storyline->moments;
+}
+
+Setup storyline_setup(const Scene& scene) {
+  Setup setup = original_playground(scene).setup;
+  std::erase_if(setup.script, [](const Input& input) { return input.by_hand; });
+  return setup;
+}
+
+// A simplified stage draws only the links that carry a message, so it has to know them in advance.
+void simulate_all_moments(RunDocument& run) {
+  constexpr std::uint64_t steps_max = 500;
+  Time last_us = 0;
+  for (const StoryMoment& moment : moments_of(run)) last_us = std::max(last_us, moment.at_us);
+  run.simulate_to(last_us, steps_max);
+}
+
+}  // namespace
+
+bool follows_storyline(const Scene& scene) {
+  const Setup& setup = scene.timeline->head().setup();
+  Setup told = storyline_setup(scene);
+  told.until_us = setup.until_us;
+  std::sort(told.parameters.begin(), told.parameters.end());
+  Setup played = setup;
+  std::sort(played.parameters.begin(), played.parameters.end());
+  return played == told;
+}
+
+void StorylinePlayer::follow(Workspace& workspace) {
+  if (follows_storyline(workspace)) simulate_all_moments(workspace);
+  if (!moment(workspace).is_compared) return other_.reset();
+  if (std::exchange(other_of_, workspace.run_key()) != workspace.run_key() || !other_) {
+    const bool has_remedy = is_remedy_on(workspace.scenario, workspace.session());
+    const Result<Scenario> other = run_with_remedy(workspace, !has_remedy);
+    other_ = std::make_unique<RunDocument>();
+    if (!other || !open_beside(*other_, other.value(), workspace)) return other_.reset();
+    simulate_all_moments(*other_);
+  }
+  keep_in_step(*other_, workspace);
+}
+
+const StoryMoment& StorylinePlayer::moment(const Scene& scene) const {
+  return moments_of(scene)[std::min(index_, moments_of(scene).size() - 1)];
+}
+
+bool StorylinePlayer::has_arrived(const Scene& scene) const {
+  return scene.timeline->cursor_us() == moment(scene).at_us && follows_storyline(scene);
+}
+
+std::optional<std::size_t> StorylinePlayer::next(const Scene& scene) const {
+  if (!follows_storyline(scene)) return std::nullopt;
+  const std::size_t ahead = scene.timeline->cursor_us() < moment(scene).at_us ? index_ : index_ + 1;
+  return ahead < moments_of(scene).size() ? std::optional(ahead) : std::nullopt;
+}
+
+Status StorylinePlayer::return_to_storyline(Workspace& workspace) {
+  workspace.stop();
+  workspace.live = {};
+  workspace.selected_node = nobody;
+  workspace.selected_message = 0;
+  if (follows_storyline(workspace)) return Done{};
+  if (remedy_of(workspace.scenario) != nullptr) {
+    if (Status switched = switch_remedy(workspace, false); !switched) return switched;
+  }
+  workspace.seek_time(0);
+  return workspace.vary(storyline_setup(workspace));
+}
+
+Status StorylinePlayer::play_to(Workspace& workspace, std::size_t index) {
+  const StoryMoment target = moments_of(workspace)[index];
+  if (workspace.reduced_motion || target.at_us == moments_of(workspace).front().at_us)
+    return jump_to(workspace, index);
+  const bool starts_again = target.at_us <= workspace.timeline->cursor_us() ||
+                            target.is_compared != moment(workspace).is_compared ||
+                            !follows_storyline(workspace);
+  if (Status returned = return_to_storyline(workspace); !returned) return returned;
+  if (starts_again) workspace.seek_time(moments_of(workspace).front().at_us);
+  index_ = index;
+  workspace.live.stop_us = target.at_us;
+  workspace.autoplay();
+  follow(workspace);
+  return Done{};
+}
+
+Status StorylinePlayer::jump_to(Workspace& workspace, std::size_t index) {
+  if (Status returned = return_to_storyline(workspace); !returned) return returned;
+  index_ = index;
+  workspace.stop_at(moment(workspace).at_us);
+  workspace.changed();
+  follow(workspace);
+  return Done{};
+}
+
+void StorylinePlayer::describe(LinkView& view) const {
+  if (index_ > 0) view["moment"] = std::to_string(index_);
+}
+
+void StorylinePlayer::restore(Workspace& workspace, LinkView& view) {
+  const std::optional<std::int64_t> index = take_number(view, "moment");
+  if (index && *index < std::ssize(moments_of(workspace)))
+    index_ = static_cast<std::size_t>(*index);
+}
+
+}  // namespace netsplit::ui
