@@ -12,6 +12,7 @@
 #include "core/library/library.h"
 #include "core/run/generator_switch.h"
 #include "core/scenario/scenario_json.h"
+#include "tests/ui/caption_oracle.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::playground_oracle {
@@ -100,6 +101,9 @@ inline std::string panel_untruth(const Workspace& workspace, const json& state) 
                               confirms(LiveStatus::working) || confirms(LiveStatus::recovered);
   if (claims_service && !can_serve_requests(workspace)) return "no request can succeed";
   if (std::string fault = ended_fault_in(said, state); !fault.empty()) return fault;
+  if (std::string part = caption_oracle::caption_untruth(workspace, headline, panel["sentence"]);
+      !part.empty())
+    return part;
   const bool is_green = panel.value("tone", "") == "good" || status == "prevented";
   if (is_green && has_violation(workspace)) return "green stands beside a violation";
   if (!playground.remedy || runs_with_remedy(workspace, *playground.remedy)) return {};

@@ -8,8 +8,10 @@
 #include <cstdint>
 #include <cstdlib>
 #include <random>
+#include <regex>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tests/ui/harness.h"
@@ -52,6 +54,18 @@ class Visitor {
   std::string follow_main_button_only() {
     look();
     follow_main_button();
+    return failure_.empty() ? "" : story_ + "\n=> " + failure_;
+  }
+
+  // Runs each command, and then watches the panel for that command's number of seconds.
+  std::string follow(const std::vector<std::pair<std::string, int>>& commands) {
+    for (const auto& [text, watched_s] : commands) {
+      command(text);
+      for (int looks = watched_s; looks > 0; --looks) {
+        window_.frames(2, frame_s);
+        look();
+      }
+    }
     return failure_.empty() ? "" : story_ + "\n=> " + failure_;
   }
 
@@ -277,6 +291,39 @@ TEST_CASE("random visitor: the same in the first closing stages") {
 TEST_CASE("random visitor: a further visit to Raft") {
   const std::string failure = Visitor(*find_scenario("play-raft"), 17).visit();
   CHECK_MESSAGE(failure.empty(), failure);
+}
+
+TEST_CASE("random visitor: a caption does not describe a defence that is still to come") {
+  const std::string failure = Visitor(*find_scenario("play-quorums"), 3).visit();
+  CHECK_MESSAGE(failure.empty(), failure);
+}
+
+TEST_CASE("random visitor: a caption agrees with the run while a long pause piles up retries") {
+  const std::string failure = Visitor(*find_scenario("play-network"), 1)
+                                  .follow({{"pause_node:server", 12}, {"resume_node:server", 6}});
+  CHECK_MESSAGE(failure.empty(), failure);
+}
+
+TEST_CASE("random visitor: the oracle rejects a caption with a wrong name, number or time") {
+  Harness window(1366, 900);
+  REQUIRE(window.app->open_lesson("play-network").ok());
+  window.frames(3);
+  REQUIRE(window.press("suggestion.0"));
+  for (int frame = 0; frame < 300 && window.seen()["playground"]["status"] != "violated"; ++frame)
+    window.frames(1, frame_s);
+  const json panel = window.seen()["playground"];
+  const auto untruth = [&](const std::string& pattern, const std::string& replacement) {
+    const auto changed = [&](const std::string& text) {
+      return std::regex_replace(text, std::regex(pattern), replacement);
+    };
+    return caption_oracle::caption_untruth(window.app->workspace(), changed(panel["headline"]),
+                                           changed(panel["sentence"]));
+  };
+  CHECK(untruth("Order", "Order") == "");
+  CHECK(untruth(R"(Order \d+)", "Order 1") != "");
+  CHECK(untruth(R"(from \w+)", "from router") != "");
+  CHECK(untruth(R"(at [\d.]+ s)", "at 0.5 s") != "");
+  CHECK(untruth("because", "3 times, because") != "");
 }
 
 TEST_CASE("random visitor: a campaign without stray moves never has to start again") {
