@@ -322,10 +322,10 @@ inline void add_endless_waits(const View<Protocol>& world, viz::Views& views) {
     const OperationRecord& call = world.history()[i];
     const auto lost = lost_us.find({call.client, call.operation.key});
     if (call.outcome != Outcome::pending || lost == lost_us.end()) continue;
-    views.bars.push_back(
-        {call.client, lost->second, never_us, viz::Status::bad, views.text(phrase("waits forever")),
-         views.text(phrase("{} has no timeout, so it waits forever for a response.",
-                           {world.name(call.client)}))});
+    views.bars.push_back({call.client, lost->second, never_us, viz::Status::bad,
+                          views.text(phrase("waits forever")),
+                          views.text(phrase("{} has no timeout, and waits forever for a response.",
+                                            {world.name(call.client)}))});
   }
 }
 
@@ -349,7 +349,7 @@ inline void add_client_card(const View<Protocol>& world, NodeId id, const Client
       client.calls.empty() ? client.disk.ordered : client.calls.begin()->first;
   const OperationRecord* order = latest_operation(
       world, id, [&](const OperationRecord& one) { return one.operation.key == number; });
-  if (order == nullptr) return;
+  if (order == nullptr) return card.note(phrase("Nothing sent"));
   card.item(phrase("Order {}", {number}));
   std::int64_t attempts = 0;
   viz::for_each_event<Call>(world, views, EventKind::send, [&](const Event& event, const Call& m) {

@@ -103,10 +103,10 @@ for (const { name, program, capabilities } of browsers) {
       try {
         await driver.switchTo().frame(await driver.findElement(By.css('iframe[src$="#fig-latency"]')));
         await driver.wait(() => driver.executeScript('return Boolean(window.netsplit?.running)').catch(() => false), 40_000);
-        await press('suggestion.0');
-        // Play at 1× (the unit is ppm). At the figure's own 0.15×, a busy machine exceeds the timeout.
+        await press('status.next_moment');
+        // Play at 1× (the unit is ppm). At the figure's own 0.18×, a busy machine exceeds the timeout.
         await driver.executeScript('netsplit.command("speed", 1_000_000)');
-        await shown((state) => state.playground.status === 'violated' && !state.playing, 'the slow page');
+        await shown((state) => state.storyline.sentence.includes('misses its target'), 'the slow page');
       } finally {
         await driver.switchTo().defaultContent();
       }

@@ -203,8 +203,10 @@ inline const std::vector<CaptionRule>& caption_rules() {
          return run.is_waiting(m[1]) || run.last_outcome(m[1]) != Outcome::ok;
        }},
       {R"((\w+) is still waiting)", [](auto& run, Match m) { return run.is_waiting(m[1]); }},
-      {R"((\w+)'s last request did not)",
-       [](auto& run, Match m) { return run.last_outcome(m[1]) > Outcome::ok; }},
+      {R"((\w+)'s last request (did not|has an unknown))",
+       [](auto& run, Match m) {
+         return run.last_outcome(m[1]) == (m[2] == "did not" ? Outcome::failed : Outcome::unknown);
+       }},
       {R"((\w+)'s requests succeed again)",
        [](auto& run, Match m) { return run.last_outcome(m[1]) == Outcome::ok; }},
       {R"((\w+) is no longer blocked)",

@@ -108,7 +108,7 @@ TEST_CASE("cards: a design's database shows its rows") {
   open_desks(tab, R"(
     import { Client, Database, design } from "netsplit/parts";
     export const scenario = design({
-      buyer: Client.with({ calls: 1, call: ({ db }) => db.insert("stock", { id: "mug", left: 3 }) }),
+      buyer: Client.with({ call: ({ db }) => db.insert("stock", { id: "mug", left: 3 }) }),
       db: Database,
     });)");
   CHECK(tab.window().node("db")["card"] == "mug: left=3");

@@ -76,11 +76,11 @@ const std::map<std::string, std::vector<std::string>> claims = {
      {R"(8 of 8; Loaded in 641 ms \(wrong\); Target: 500 ms.*8 calls; 40 ms away)",
       "1 of 8.*8 of 8; Loaded in 81 ms", "Loaded in 641 ms.*8 calls.*Loaded in 81 ms.*1 call;"}},
     {"fig-bandwidth",
-     {"List 12; Sends all 200 records; 8 updates queued.*Behind by 8",
-      "Behind by 8.*shop: List 12.*branch: List 12; Up to date"}},
+     {"Version 12; Sends all 200 records; 8 updates queued.*Behind by 8",
+      "Behind by 8.*shop: Version 12.*branch: Version 12; Up to date"}},
     {"fig-secure",
      {R"(mallory: \$40 to Ben \(struck through\); \$900 to Mallory.*No transfers)",
-      R"(bank: \$900 to Mallory; Paid)", "Paid.*With a MAC.*Rejected: wrong MAC"}},
+      R"(bank: \$900 to Mallory; Paid in error)", "Paid.*With a MAC.*Rejected: wrong MAC"}},
     {"fig-topology",
      {"Cached: s1, s2; Never expires; 0 failed", "Cached: s1, s2.*3 failed.*Lists s2.*s1: Retired",
       "3 failed calls.*Cached: s2.*0 failed calls.*s1: Retired"}},
@@ -105,7 +105,8 @@ const std::map<std::string, std::vector<std::string>> claims = {
       R"(bank: \$100.*key (\d+); Timeout, retry 1; Confirmed.*bank: \$50;.*Key \1 seen before)"}},
     {"fig-2pc",
      {"(Locked by #1; Voted yes.*){3}", "Order 3 waits.*(Locked by #1[^|]*In doubt.*){3}",
-      "(Order 1 aborted; Unlocked.*){3}", "(Order 4 committed; Unlocked.*){3}"}},
+      "No commit record; Abort order 1.*(Order 1 aborted; Unlocked.*){3}",
+      "(Order 4 committed; Unlocked.*){3}"}},
     {"fig-saga",
      {R"(orders: Order created \| payments: Charged \$50 \| shipping: +\|)",
       R"(Order created \| payments: Charged \$50 \| shipping: Step failed)",
@@ -118,7 +119,7 @@ const std::map<std::string, std::vector<std::string>> claims = {
      {"paris: 10:00:04.4.*tokyo: 10:00:02.4", "Sent at 10:00:04.5.*Received at 10:00:03.2",
       "Before it was sent.*Sent at 1.*Received at 2"}},
     {"fig-vector-clocks",
-     {"ada: 1;.*ben: 3;.*After Ada", "ben: 3;.*carl: 1;.*unrelated to Ben",
+     {"ada: 1;.*ben: 3;.*After Ada", "ben: 3;.*carl: 1;.*1 < 3, yet unrelated",
       R"(ben: \[1 2 0\].*carl: \[0 0 1\].*Concurrent with Ben)"}},
 };
 
@@ -173,7 +174,7 @@ void check_figure(const EssayFigure& described, float width, int reading_frames)
   CAPTURE(described.id);
   CAPTURE(width);
   REQUIRE(claims.at(described.id).size() + 1 == moments_of(described.id).size());
-  BrowserTab figure(width, 600, "#" + described.id, true);
+  BrowserTab figure(width, width < 600 ? 660 : 600, "#" + described.id, true);
   auto named = described.buttons.begin();
   for (std::size_t index = 1; index < moments_of(described.id).size(); ++index) {
     CAPTURE(index);
@@ -209,7 +210,7 @@ TEST_CASE("essay: every figure does what its paragraph says") {
 
 TEST_CASE("essay: the figures do the same on a phone, however long the reader waits") {
   for (const EssayFigure& figure : essay_figures()) {
-    if (figure.id != "fig-snippet") check_figure(figure, 360, 44);
+    if (figure.id != "fig-snippet") check_figure(figure, 358, 44);
   }
 }
 
@@ -236,6 +237,23 @@ TEST_CASE("essay: a reader can make a request after any crash, and then return t
     slide_to(1.0 / static_cast<double>(last));
     check_moment(figure, id, 1);
   }
+}
+
+TEST_CASE("essay: a reader's move cancels the rest of the story, and outdates its violation") {
+  BrowserTab figure(720, 600, "#fig-2pc", true);
+  press_and_wait(figure, "status.next_moment");
+  figure.command("crash_node:coordinator");
+  figure.command("play");
+  figure.window().frames(100, 0.1);
+  CHECK(figure.workspace().timeline->cursor_us() > seconds(9));
+  CHECK(figure.window().node("coordinator")["condition"] == "down");
+
+  figure.load("#fig-homogeneous");
+  for (int moment = 0; moment < 2; ++moment) press_and_wait(figure, "status.next_moment");
+  REQUIRE(figure.window().press("suggestion.0"));
+  figure.window().frames(60, 0.1);
+  CHECK(cards_of(figure).find("Misread") == std::string::npos);
+  CHECK(figure.window().seen()["storyline"]["sentence"].get<std::string>().starts_with("Click"));
 }
 
 TEST_CASE("essay: a caption does not blame a retry for a message that the reader duplicated") {

@@ -172,6 +172,7 @@ TEST_CASE("library views: their texts are translated into German") {
       names.insert(session->node_name({i}));
     std::set<std::string> texts;
     watch(scenario.setup, scenario.views, [&](viz::Views views) {
+      if (scenario.setup.code.text) views.cards.clear();  // the parts' cards have only data
       std::set<std::string> phrases;  // phrases_test checks that these have translations
       for (const Phrase& source : views.phrases) phrases.insert(source.english());
       for (const std::string* text : texts_of(views))

@@ -39,6 +39,13 @@ test('every link and picture of the essay exists in the site', () => {
   assert.equal(html.match(/<picture class="outcome">/g).length, html.match(/<iframe/g).length);
 });
 
+lab.test('on a laptop, the whole first figure is on the first screen', async ({ page, url }) => {
+  await page.route('**/?figure*', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
+  await page.goto(`${url}essay/`);
+  const { y, height } = await page.locator('iframe').first().boundingBox();
+  assert.ok(y + height <= 740, `it ends at ${y + height}`);
+}, { closed: true, viewport: { width: 1366, height: 740 } });
+
 lab.test('on a phone, a reader chooses a fallacy and causes it, and nothing moves while figures load', async (at) => {
   const { page } = at;
   await page.goto(`${at.url}essay/`, { waitUntil: 'domcontentloaded' });
@@ -46,30 +53,29 @@ lab.test('on a phone, a reader chooses a fallacy and causes it, and nothing move
   await page.waitForFunction(() => document.styleSheets.length === 3);
   const before = await places();
   await figure_of(at, 'fig-timeout');
-  await figure_of(at, 'play-fencing');
+  await figure_of(at, 'fig-fencing');
   assert.deepEqual(await places(), before);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), phone.width);
 
   await page.locator('.choices').getByText('Latency', { exact: true }).click();
   assert.equal(await page.locator('.choices iframe:visible').count(), 1);
   const latency = await figure_of(at, 'fig-latency');
-  await press(latency, 'Move the server 40 ms away');
-  await latency.waitForFunction(() => netsplit.mirror().playground.status === 'violated');
+  await press(latency, 'Load the page');
+  await latency.waitForFunction(() => netsplit.mirror().storyline.sentence.includes('misses its target'));
   assert.deepEqual(at.requests.filter((url) => url.includes('-outcome-')), []);
 }, { closed: true, viewport: phone, expected: /CONTEXT_LOST_WEBGL|loseContext/ });
 
-lab.test('a reader finds the race, types the printed fix, and gets a pass', async (at) => {
+lab.test('a reader finds the race, applies the printed fix, and gets a pass', async (at) => {
   await at.page.goto(`${at.url}essay/`);
   const fix = await at.page.locator('pre').last().textContent();
   const snippet = await figure_of(at, 'fig-snippet');
   await press(snippet, 'Verify');
   await snippet.waitForFunction(() => netsplit.mirror().sequence?.property === 'charged_once');
-  await press(snippet, 'Code');
-  await snippet.locator('.cm-line', { hasText: 'const paid' }).click();
-  for (const key of ['Home', 'Shift+End']) await at.page.keyboard.press(key);
-  await at.page.keyboard.insertText(fix.trim());
-  await press(snippet, 'Verify');
+  await press(snippet, 'Apply the fix');
   await snippet.waitForFunction(() => netsplit.mirror().design.shows === 'verdict' && netsplit.mirror().design.verdict === 'current');
+  await press(snippet, 'Code');
+  await snippet.locator('.cm-line', { hasText: fix.trim() }).waitFor();
+  assert.equal(await snippet.locator('.cm-line', { hasText: 'const paid' }).count(), 1);
 }, { closed: true, alone: true, expected: /CONTEXT_LOST_WEBGL|loseContext/ });
 
 for (const [situation, options, media] of [['without JavaScript', { javaScriptEnabled: false }, 'screen'], ['in print', {}, 'print']]) {

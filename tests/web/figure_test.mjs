@@ -70,7 +70,7 @@ test_post('out of view, a figure gives up its context, and keeps its state', ['?
   await runs(at, unused);
   await unused.evaluate(() => netsplit.command('lesson', 3));
   await at.page.evaluate(() => scrollTo(0, 1e6));
-  await holds(at, used, () => netsplit.lacks_context && document.querySelector('#still svg').textContent.includes('Violated'));
+  await holds(at, used, () => netsplit.lacks_context && document.querySelector('#still svg').textContent.includes('Stale write accepted'));
   await holds(at, unused, () => window.netsplit?.resumed && !netsplit.is_loading && document.querySelector('#still img')?.naturalWidth);
 
   await figure(1);

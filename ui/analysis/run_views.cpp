@@ -175,6 +175,10 @@ bool RunViews::is_leader(NodeId node) const {
   return std::find(shown_.leaders.begin(), shown_.leaders.end(), node) != shown_.leaders.end();
 }
 
+std::string RunViews::shown_text(const Phrase& text) const {
+  return translated(with_shown_names(text, names_));
+}
+
 const viz::Card* RunViews::card_of(NodeId node) const {
   const auto found = std::find_if(shown_.cards.begin(), shown_.cards.end(),
                                   [&](const viz::Card& card) { return card.node == node; });

@@ -42,6 +42,8 @@ class RunViews {
   bool is_leader(NodeId node) const;
   // Null if the node has no card.
   const viz::Card* card_of(NodeId node) const;
+  // Translated, with the names that the cards use.
+  std::string shown_text(const Phrase& text) const;
   // The name on the node's card. Requires: the run has cards.
   const std::string& title_of(NodeId node) const {
     return node_titles_[static_cast<std::size_t>(node.value)];

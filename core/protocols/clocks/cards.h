@@ -1,5 +1,5 @@
 // The cards: each process's clock, and its latest event. With the optional view "neighbours", a
-// card also relates that event to the latest event of the process before it.
+// card instead relates that event to the latest event of the process before it.
 #pragma once
 
 #include <algorithm>
@@ -20,9 +20,8 @@ inline void add_order(const std::string& other_name, const Stamp& other, const S
     return card.item(phrase("Before {}", {other_name}));
   if (kind == StampKind::vector || own.lamport == other.lamport)
     return card.item(phrase("Concurrent with {}", {other_name}), viz::Status::good);
-  const std::vector<Phrase> values{std::min(own.lamport, other.lamport),
-                                   std::max(own.lamport, other.lamport), other_name};
-  card.item(phrase("{} < {}, yet unrelated to {}", values), viz::Status::bad);
+  const auto [low, high] = std::minmax(own.lamport, other.lamport);
+  card.item(phrase("{} < {}, yet unrelated", {low, high}), viz::Status::bad);
 }
 
 // Requires: the stamps and their marks have been added.
@@ -62,17 +61,18 @@ void add_cards(const View<P>& world, viz::Views& views) {
   std::string previous_name;
   const Stamp* previous = nullptr;
   world.template for_each<Process>([&](NodeId id, const Process& process) {
-    viz::CardWriter card(views, id, 2);
+    viz::CardWriter card(views, id, kind == StampKind::wall || has_order ? 2 : 3);
     const Stamp now{process.disk.lamport, process.disk.vector, process.disk.hybrid, 0};
     card.value(kind == StampKind::wall
                    ? viz::clock(world.wall(id), viz::real_time_ppm + world.wall_drift_ppm(id))
                    : cell_of(now, kind));
+    if (kind != StampKind::wall)
+      card.note(kind == StampKind::vector ? phrase("Vector clock") : phrase("Lamport clock"));
     const std::vector<Stamp>& given = process.disk.given.value;
-    if (!given.empty() && views.trace != nullptr) {
+    if (!given.empty() && has_order && previous != nullptr)
+      add_order(previous_name, *previous, given.back(), kind, card);
+    else if (!given.empty() && views.trace != nullptr)
       add_latest_event(world, id, given.back(), kind, views, card);
-      if (has_order && previous != nullptr)
-        add_order(previous_name, *previous, given.back(), kind, card);
-    }
     previous_name = world.name(id);
     previous = given.empty() ? nullptr : &given.back();
   });

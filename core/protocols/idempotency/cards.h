@@ -15,7 +15,7 @@ namespace netsplit::idempotency {
 
 inline void add_client_card(NodeId id, const Client& client, viz::Views& views) {
   viz::CardWriter card(views, id, 3);
-  if (client.disk.orders == 0) return;
+  if (client.disk.orders == 0) return card.note(phrase("Nothing sent"));
   const std::string amount = dollars(client.disk.amount);
   card.item(client.key == Token{} ? phrase("Order: {}", {amount})
                                   : phrase("Order: {}, key {}", {amount, client.key.value}));

@@ -34,7 +34,7 @@ void add_cards(const View<P>& world, viz::Views& views) {
       card.item(phrase("Outgoing open"));
     else
       card.item(phrase("Outgoing blocked"), viz::Status::bad);
-    if (world.params().check) card.note(phrase("Checks each change"));
+    if (world.params().check) card.item(phrase("Checks each change"));
   });
   world.template for_each<Team>([&](NodeId id, const Team& team) {
     viz::CardWriter card(views, id, 2);

@@ -57,15 +57,19 @@ void add_cards(const View<P>& world, viz::Views& views) {
   std::vector<viz::CardWriter> cards = add_replica_cards(world, replicas, has_sets ? 1 : 0, views);
   if (has_sets) add_quorum_sets(world, replicas, views, cards);
   const LinkView links(world);
-  const std::int64_t needed = std::max(world.params().read_quorum, world.params().write_quorum);
   world.template for_each<Client>([&](NodeId id, const Client&) {
     viz::CardWriter card(views, id, 2);
     add_latest_outcome(world, id, views, card);
     const auto reached = std::count_if(replicas.begin(), replicas.end(), [&](const auto& replica) {
       return links.connects(id, replica.id) && world.condition(replica.id) == Condition::up;
     });
-    if (reached < needed)
+    const bool can_read = reached >= world.params().read_quorum;
+    const bool can_write = reached >= world.params().write_quorum;
+    if (!can_read && !can_write)
       card.item(phrase("No quorum: {} of {}", {reached, replicas.size()}), viz::Status::warning);
+    else if (can_read != can_write)
+      card.item(can_read ? phrase("No write quorum") : phrase("No read quorum"),
+                viz::Status::warning);
     else
       card.note(phrase("Reaches {} of {}", {reached, replicas.size()}));
   });

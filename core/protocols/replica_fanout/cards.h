@@ -18,7 +18,9 @@ void add_cards(const View<P>& world, viz::Views& views) {
   const auto is_billed = [&](NodeId from, NodeId to) {
     return links.spec(from, to).nanocents_per_byte > 0;
   };
+  std::size_t updates = 0;
   world.template for_each<Origin>([&](NodeId id, const Origin& origin) {
+    updates = origin.disk.log.size();
     const auto& receivers = origin.out.acked;
     const auto billed = static_cast<std::uint64_t>(
         std::count_if(receivers.begin(), receivers.end(),
@@ -26,7 +28,7 @@ void add_cards(const View<P>& world, viz::Views& views) {
     const viz::Status status = billed > 1 ? viz::Status::warning : viz::Status::plain;
     viz::CardWriter card(views, id, 2);
     card.value(viz::with_status(status, views.text(phrase("{}× cost", {billed}))));
-    card.item(plural(origin.disk.log.size(), "{} update", "{} updates"));
+    card.item(plural(updates, "{} update", "{} updates"));
     card.item(plural(billed * static_cast<std::uint64_t>(origin.out.shipped), "{} billed copy",
                      "{} billed copies"),
               status);
@@ -35,8 +37,10 @@ void add_cards(const View<P>& world, viz::Views& views) {
   viz::for_each_event<Batch>(
       world, views, EventKind::deliver,
       [&](const Event& event, const Batch&) { senders[event.node] = event.peer; });
-  world.template for_each<Replica>([&](NodeId id, const Replica&) {
+  world.template for_each<Replica>([&](NodeId id, const Replica& replica) {
     viz::CardWriter card(views, id, 1);
+    const std::size_t lag = updates - std::min(updates, replica.disk.log.size());
+    if (lag > 1) return card.item(phrase("{} behind", {lag}), viz::Status::bad);
     if (!senders.contains(id)) return;
     if (is_billed(senders[id], id))
       card.item(phrase("Billed copy"), viz::Status::warning);

@@ -24,7 +24,7 @@ void add_cards(const View<P>& world, viz::Views& views) {
     else if (has_order)
       card.item(phrase("Order {}", {order.number}), viz::Status::good);
     card.item(phrase("Version {}", {service.disk.version}));
-    card.note(is_tagged ? phrase("Fields by tag") : phrase("Fields by position"));
+    card.item(is_tagged ? phrase("Fields by tag") : phrase("Fields by position"));
   });
 }
 

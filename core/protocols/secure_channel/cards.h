@@ -16,18 +16,28 @@ inline Phrase payment(const RunView& world, NodeId payee, std::int64_t amount) {
 }
 
 template <class P>
+void add_payee_card(const View<P>& world, NodeId id, viz::Views& views) {
+  std::int64_t received = 0;
+  world.template for_each<Bank>([&](NodeId, const Bank& bank) {
+    for (const auto& done : bank.disk.transfers)
+      received += done.text.payee == id ? done.text.amount : 0;
+  });
+  viz::CardWriter(views, id, 1).note(phrase("Received {}", {dollars(received)}));
+}
+
+template <class P>
 void add_cards(const View<P>& world, viz::Views& views) {
   const Params& params = world.params();
   bool has_payer = false;
   world.template for_each<Client>([&](NodeId id, const Client&) {
     const OperationRecord* paid = latest_operation(world, id);
-    if (paid == nullptr && has_payer) return;  // it is only a payee
+    if (paid == nullptr && has_payer) return add_payee_card(world, id, views);
     has_payer = true;
     viz::CardWriter card(views, id, 2);
     if (paid == nullptr) return;
     const NodeId payee{static_cast<std::int32_t>(paid->operation.key)};
     card.item(payment(world, payee, paid->operation.argument));
-    if (params.authentication) card.note(phrase("With a MAC"));
+    if (params.authentication) card.item(phrase("With a MAC"));
   });
   world.template for_each<Attacker>([&](NodeId id, const Attacker&) {
     viz::CardWriter card(views, id, 2);
@@ -40,7 +50,8 @@ void add_cards(const View<P>& world, viz::Views& views) {
     const Phrase passed_on = payment(world, sent->text.payee, sent->text.amount);
     if (attack_behind(*sent, false) == nullptr) return card.item(passed_on);
     const Text& written = sent->origin.value.text;
-    card.item(payment(world, written.payee, written.amount), viz::removed());
+    if (written.payee != sent->text.payee || written.amount != sent->text.amount)
+      card.item(payment(world, written.payee, written.amount), viz::removed());
     card.item(passed_on, viz::Status::warning);
   });
   world.template for_each<Bank>([&](NodeId id, const Bank& bank) {
@@ -58,9 +69,10 @@ void add_cards(const View<P>& world, viz::Views& views) {
       return card.item(is_forged ? phrase("Rejected: wrong MAC") : phrase("Rejected"),
                        viz::Status::good);
     }
-    const bool is_attack = attack_behind(*received, false) != nullptr;
     card.item(transfer);
-    card.item(phrase("Paid"), is_attack ? viz::Status::bad : viz::Status::good);
+    if (attack_behind(*received, false) == nullptr)
+      return card.item(phrase("Paid"), viz::Status::good);
+    card.item(phrase("Paid in error"), viz::Status::bad);
   });
 }
 

@@ -19,7 +19,7 @@ void add_cards(const View<P>& world, viz::Views& views) {
     source = &one;
     source_id = id;
     viz::CardWriter card(views, id, 2);
-    card.value(views.text(phrase("List {}", {one.disk.rounds.size()})));
+    card.value(views.text(phrase("Version {}", {one.disk.rounds.size()})));
     card.item(world.params().what == What::everything
                   ? phrase("Sends all {} records", {world.params().records})
                   : phrase("Sends only changes"));
@@ -31,7 +31,7 @@ void add_cards(const View<P>& world, viz::Views& views) {
     const std::int64_t behind = source->behind(copy.disk.through);
     const bool is_stale = behind > rounds_behind_limit;
     const viz::Cell version =
-        views.text(phrase("List {}", {std::ssize(source->disk.rounds) - behind}));
+        views.text(phrase("Version {}", {std::ssize(source->disk.rounds) - behind}));
     card.value(is_stale ? viz::bad(version) : version);
     if (behind == 0)
       card.item(phrase("Up to date"), viz::Status::good);

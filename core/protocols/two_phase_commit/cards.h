@@ -3,6 +3,9 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
+#include <tuple>
+#include <utility>
 
 #include "core/protocols/parts/cards.h"
 #include "core/protocols/two_phase_commit/views.h"
@@ -33,6 +36,24 @@ inline void add_shard_card(const RunView& world, NodeId id, const Shard& shard, 
             viz::with_status(doubt->status, viz::stopwatch(world.now_us() - doubt->from_us)));
 }
 
+// An abort leaves no state behind, so it is read from the coordinator's last message.
+template <class P>
+void add_latest_abort(const View<P>& world, NodeId id, const viz::Views& views,
+                      viz::CardWriter& card) {
+  if (views.trace == nullptr || world.condition(id) == Condition::down) return;
+  std::optional<Transaction> aborted;
+  EventIndex abort_event = no_event;
+  viz::for_each_event<Abort>(world, views, EventKind::send, [&](const Event& event, Abort m) {
+    if (event.node == id) std::tie(aborted, abort_event) = std::pair(m.transaction, event.index);
+  });
+  viz::for_each_event<Prepare>(world, views, EventKind::send, [&](const Event& event, Prepare) {
+    if (event.index > abort_event) aborted.reset();
+  });
+  if (!aborted) return;
+  card.note(phrase("No commit record"));
+  card.item(phrase("Abort order {}", {*aborted}));
+}
+
 template <class P>
 void add_cards(const View<P>& world, viz::Views& views) {
   std::int64_t shards = 0;
@@ -42,7 +63,7 @@ void add_cards(const View<P>& world, viz::Views& views) {
   });
   world.template for_each<Coordinator>([&](NodeId id, const Coordinator& coordinator) {
     viz::CardWriter card(views, id, 2);
-    if (coordinator.open.empty()) return;
+    if (coordinator.open.empty()) return add_latest_abort(world, id, views, card);
     const auto& [order, round] = *coordinator.open.rbegin();
     if (round.committed) return card.item(phrase("Commit order {}", {order}), viz::Status::good);
     card.note(phrase("Votes for order {}", {order}));

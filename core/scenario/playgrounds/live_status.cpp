@@ -86,6 +86,13 @@ bool has_timed_out(const Trace& trace, const OperationRecord& operation) {
   return first >= trace.first() && trace[first].kind == EventKind::timer;
 }
 
+Phrase outage_sentence(Outcome outcome, const std::string& client) {
+  if (outcome == Outcome::failed) return phrase("{}'s last request did not succeed.", {client});
+  if (outcome == Outcome::unknown)
+    return phrase("{}'s last request has an unknown outcome.", {client});
+  return phrase("{} is still waiting for a response.", {client});
+}
+
 // Adds the outages of one client, whose operations are in the order of their invocation.
 void add_outages(const RunMoment& run, const std::vector<const OperationRecord*>& operations,
                  Time patience, std::vector<Incident>& incidents) {
@@ -104,8 +111,7 @@ void add_outages(const RunMoment& run, const std::vector<const OperationRecord*>
     if ((is_late || is_lost) && !was_client_stopped(run, *operation)) {
       const Time from_us = std::min(end_us, operation->invoked_us + patience);
       if (!outage) outage = {LiveStatus::unavailable, from_us, never_us, client, {}, {}};
-      outage->sentence = has_failed ? phrase("{}'s last request did not succeed.", {name})
-                                    : phrase("{} is still waiting for a response.", {name});
+      outage->sentence = outage_sentence(operation->outcome, name);
     }
     if (!is_ok || !outage || end_us < outage->from_us) continue;
     outage->to_us = end_us;
@@ -136,10 +142,11 @@ void decide_status(const RunMoment& run, LiveReport& report) {
     return std::pair(lasts ? incident.kind : LiveStatus::working,
                      lasts ? incident.from_us : incident.to_us);
   };
+  // Among simultaneous incidents, the last one is still on its node's card.
   const auto gravest =
-      std::max_element(report.incidents.begin(), report.incidents.end(),
+      std::max_element(report.incidents.rbegin(), report.incidents.rend(),
                        [&](const Incident& a, const Incident& b) { return rank(a) < rank(b); });
-  if (gravest == report.incidents.end()) return;
+  if (gravest == report.incidents.rend()) return;
   const bool lasts = rank(*gravest).first != LiveStatus::working;
   // The harm of a violation remains, so such a run never counts as simply working again.
   const bool is_recent = gravest->to_us > run.now_us - recovery_shown_s * second_us;

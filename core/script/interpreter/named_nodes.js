@@ -184,7 +184,8 @@
       const fields = cells.flatMap((/** @type {unknown} */ cell, /** @type {number} */ i) =>
         typeof cell === "object" || cell === "" ? []
           : [cells.length > 1 || columns[i + 1] !== "value" ? `${columns[i + 1] ?? ""}=${cell}` : cell]);
-      return { text: [...`${label ?? ""}: ${fields.join(", ")}`].slice(0, 70).join(""), status };
+      const text = [label ?? "", fields.join(", ")].filter((part) => part !== "").join(": ");
+      return { text: [...text].slice(0, 70).join(""), status };
     });
 
   /** @type {(exports: Record<string, any>, changed_defaults: string) => object} */

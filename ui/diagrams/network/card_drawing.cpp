@@ -70,7 +70,7 @@ void draw_large_value(const Scene& scene, Surface surface, const Rect& rect,
   const auto width = [&] {
     return is_drawn ? cells::width(value, text) : draw::text_width(Type::title, text);
   };
-  const Zoom zoom(zoom_to_fit(width(), rect.w, is_drawn ? 1.3f : large_zoom));
+  const Zoom zoom(zoom_to_fit(width() + px(3), rect.w, is_drawn ? 1.3f : large_zoom));
   if (!is_drawn) {
     return draw::text_in(surface, rect, Type::title, cells::ink(value.status, palette().text), text,
                          Align::center);

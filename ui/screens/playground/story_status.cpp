@@ -71,23 +71,6 @@ std::optional<StoryStatus> trial_status(const Scene& scene, const Story& story) 
   return status;
 }
 
-std::string standing_faults_text(const Session& session, const StandingFaults& faults) {
-  const auto names = [&](const std::vector<NodeId>& nodes) {
-    std::vector<Phrase> each;
-    each.reserve(nodes.size());
-    for (const NodeId node : nodes) each.emplace_back(session.node_name(node));
-    return joined(each, ", ");
-  };
-  std::vector<Phrase> parts;
-  if (!faults.down.empty()) parts.push_back(phrase("Down: {}.", {names(faults.down)}));
-  if (!faults.paused.empty()) parts.push_back(phrase("Paused: {}.", {names(faults.paused)}));
-  if (!faults.wrong_clocks.empty())
-    parts.push_back(phrase("Wrong clock: {}.", {names(faults.wrong_clocks)}));
-  if (faults.cut_links > 0)
-    parts.push_back(plural(faults.cut_links, "{} link is cut.", "{} links are cut."));
-  return translated(joined(parts, " "));
-}
-
 // When a fault last began or ended up to the cursor. Empty if there was none.
 std::optional<Time> last_disturbance_us(const Scene& scene) {
   const std::vector<AppliedInput>& inputs = scene.timeline->journal().inputs();
@@ -120,7 +103,7 @@ std::optional<StoryStatus> unproven_status(const Scene& scene, const StandingFau
     return StoryStatus{disturbed_status, viz::Status::plain,
                        std::string(is_served && !is_waiting ? t("Still serving requests")
                                                             : t("A fault is in effect")),
-                       standing_faults_text(scene.session(), faults)};
+                       translated(standing_faults_text(scene.session(), faults))};
   }
   const bool has_settled = now_us - *disturbed_us >= settling_s * second_us;
   if (has_settled && !is_waiting && (is_served || recent.empty())) return std::nullopt;
@@ -192,6 +175,23 @@ StoryStatus troubled_status(const Scene& scene, const LiveReport& report) {
 }
 
 }  // namespace
+
+Phrase standing_faults_text(const Session& session, const StandingFaults& faults) {
+  const auto names = [&](const std::vector<NodeId>& nodes) {
+    std::vector<Phrase> each;
+    each.reserve(nodes.size());
+    for (const NodeId node : nodes) each.emplace_back(session.node_name(node));
+    return joined(each, ", ");
+  };
+  std::vector<Phrase> parts;
+  if (!faults.down.empty()) parts.push_back(phrase("Down: {}.", {names(faults.down)}));
+  if (!faults.paused.empty()) parts.push_back(phrase("Paused: {}.", {names(faults.paused)}));
+  if (!faults.wrong_clocks.empty())
+    parts.push_back(phrase("Wrong clock: {}.", {names(faults.wrong_clocks)}));
+  if (faults.cut_links > 0)
+    parts.push_back(plural(faults.cut_links, "{} link is cut.", "{} links are cut."));
+  return joined(parts, " ");
+}
 
 NetworkDrawing::Flag flag_of(const Incident& incident) {
   if (incident.kind != LiveStatus::violated)

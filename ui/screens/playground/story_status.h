@@ -23,6 +23,7 @@ struct StoryStatus {
 
 // Names the incident and its time, beside its node.
 NetworkDrawing::Flag flag_of(const Incident& incident);
+Phrase standing_faults_text(const Session& session, const StandingFaults& faults);
 
 // Requires: the open scenario is a playground, and the story has followed it.
 StoryStatus story_status(const Scene& scene, const Story& story);

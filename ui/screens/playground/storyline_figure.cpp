@@ -21,11 +21,26 @@ namespace {
 
 constexpr float sentence_zoom = 1.15f;
 
+// A violation from before the reader's latest move is no longer what the cards show.
 std::optional<Incident> present_trouble(const Scene& run) {
   const LiveReport report = assess({run.scenario, run.session(), run.timeline->trace(),
                                     run.views.shown(), run.timeline->cursor_us()});
-  if (const Incident* violation = report.latest(LiveStatus::violated)) return *violation;
-  return report.status == LiveStatus::recovered ? std::nullopt : report.cause;
+  const AppliedInput* move = latest_user_input(run);
+  const Incident* violation = report.latest(LiveStatus::violated);
+  if (violation != nullptr && (move == nullptr || violation->from_us > move->input.at_us))
+    return *violation;
+  for (const LiveStatus kind : {LiveStatus::blocked, LiveStatus::unavailable}) {
+    const Incident* trouble = report.latest(kind);
+    if (trouble != nullptr && trouble->to_us == never_us) return *trouble;
+  }
+  return std::nullopt;
+}
+
+std::string trouble_sentence(const Scene& run) {
+  const std::optional<Incident> trouble = present_trouble(run);
+  if (!trouble) return {};
+  const std::string text = capitalized(run.views.shown_text(trouble->sentence));
+  return text.ends_with('.') ? text : text + ".";
 }
 
 // The cards of a storyline speak for themselves, so only the reader's own run gets flags.
@@ -58,14 +73,13 @@ FigureCaption storyline_caption(const Workspace& workspace, const Story& story,
     return {{}, {}, std::string(translated(workspace.scenario, player.moment(workspace).text))};
   if (is_between_moments(workspace) && follows_storyline(workspace)) return {};
   std::vector<std::string> sentences;
-  for (const StagedRun& staged : runs) {
-    const std::optional<Incident> trouble = present_trouble(*staged.run);
-    sentences.push_back(trouble ? translated(trouble->sentence) : "");
-  }
+  sentences.reserve(runs.size());
+  for (const StagedRun& staged : runs) sentences.push_back(trouble_sentence(*staged.run));
   if (sentences.front() == sentences.back()) {
     if (!sentences.front().empty()) return {{}, {}, sentences.front()};
-    const StoryStatus status = story_status(workspace, story);
-    if (story.report().faults.any()) return {{}, {}, status.sentence};
+    if (const StandingFaults& faults = story.report().faults; faults.any())
+      return {
+          {}, {}, workspace.views.shown_text(standing_faults_text(workspace.session(), faults))};
     return {{}, {}, std::string(t("Click a node, a link or a message to inject a fault."))};
   }
   const std::size_t troubled = sentences.front().empty() ? 1 : 0;

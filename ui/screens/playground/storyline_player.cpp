@@ -25,6 +25,18 @@ Setup storyline_setup(const Scene& scene) {
   return setup;
 }
 
+// The author's inputs after the reader's first move were written for another run. Returns false if
+// there were none.
+bool cancel_rest_of_story(Setup& setup) {
+  const auto move = std::find_if(setup.script.begin(), setup.script.end(),
+                                 [](const Input& input) { return input.by_hand; });
+  if (move == setup.script.end()) return false;
+  const auto is_cancelled = [left_us = move->at_us](const Input& input) {
+    return !input.by_hand && input.at_us > left_us;
+  };
+  return std::erase_if(setup.script, is_cancelled) > 0;
+}
+
 // A simplified stage draws only the links that carry a message, so it has to know them in advance.
 void simulate_all_moments(RunDocument& run) {
   constexpr std::uint64_t steps_max = 500;
@@ -46,11 +58,17 @@ bool follows_storyline(const Scene& scene) {
 }
 
 void StorylinePlayer::follow(Workspace& workspace) {
-  if (follows_storyline(workspace)) simulate_all_moments(workspace);
+  if (follows_storyline(workspace)) {
+    simulate_all_moments(workspace);
+  } else if (Setup own = workspace.timeline->setup(); cancel_rest_of_story(own)) {
+    const bool was_playing = workspace.is_playing();
+    if (workspace.vary(own)) workspace.play(was_playing);
+  }
   if (!moment(workspace).is_compared) return other_.reset();
   if (std::exchange(other_of_, workspace.run_key()) != workspace.run_key() || !other_) {
     const bool has_remedy = is_remedy_on(workspace.scenario, workspace.session());
-    const Result<Scenario> other = run_with_remedy(workspace, !has_remedy);
+    Result<Scenario> other = run_with_remedy(workspace, !has_remedy);
+    if (other) cancel_rest_of_story(other.value().setup);
     other_ = std::make_unique<RunDocument>();
     if (!other || !open_beside(*other_, other.value(), workspace)) return other_.reset();
     simulate_all_moments(*other_);
