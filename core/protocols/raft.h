@@ -29,6 +29,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/raft/cards.h"
 #include "core/protocols/raft/client.h"
 #include "core/protocols/raft/hand_over.h"
 #include "core/protocols/raft/membership.h"
@@ -197,7 +198,10 @@ struct Protocol {
     return {{"leaderless", "Time without a known leader, summed over live voting servers.",
              leaderless<Protocol>}};
   }
-  static void views(const View<Protocol>& world, viz::Views& views) { add_views(world, views); }
+  static void views(const View<Protocol>& world, viz::Views& views) {
+    add_views(world, views);
+    if (wants_cards(views)) add_cards(world, views);
+  }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Server" || b == "Server";
   }

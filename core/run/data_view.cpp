@@ -162,6 +162,8 @@ void CardWriter::item(Phrase label, Cell cell) {
 
 void CardWriter::note(Phrase words) { item(std::move(words), Status::muted); }
 
+void CardWriter::entry(Cell cell) { card_.items.push_back(std::move(cell)); }
+
 bool is_unsaved(const Views& views, std::string_view role, std::string_view path) {
   return std::any_of(views.unsaved.begin(), views.unsaved.end(), [&](const UnsavedField& one) {
     return one.role == role && path.starts_with(one.path) &&

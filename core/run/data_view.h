@@ -239,6 +239,8 @@ class CardWriter {
   void item(Phrase label, Cell cell);
   // An item in quiet type, such as "No orders".
   void note(Phrase words);
+  // An entry of a log. Consecutive entries share one line, with a note before them as its label.
+  void entry(Cell cell);
 
  private:
   Views& views_;

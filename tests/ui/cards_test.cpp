@@ -90,6 +90,21 @@ TEST_CASE("cards: many nodes, or little room, bring the shapes back") {
   CHECK_FALSE(has_cards(360, 640, 8));
 }
 
+TEST_CASE("cards: in a comparison on a phone, they keep the items that have a verdict") {
+  for (const auto& [id, item] : {std::pair("#play-network", ", again"),
+                                 {"#play-idempotency", "from bob again"},
+                                 {"#play-log", "#9"}}) {
+    CAPTURE(std::string(id));
+    BrowserTab tab(360, 740, id);
+    for (const char* command : {"suggestion:0", "replay"}) {
+      tab.command(command);
+      tab.window().frames(160, 0.1);
+    }
+    REQUIRE_FALSE(tab.workspace().network.cards.empty());
+    CHECK(is_drawn(item));
+  }
+}
+
 TEST_CASE("cards: a script's faulty card is refused with its place") {
   for (const auto& [card, message] : {std::pair("{ value: 1 }", "cards[0]"),
                                       {"{ node: 'desk1' }", "at most one card for each node"},

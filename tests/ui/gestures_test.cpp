@@ -112,7 +112,8 @@ TEST_CASE("gestures: every screen offers a node's faults beside it, and cuts lin
         CHECK(button["x"].get<float>() >= 0);
         CHECK(button["x"].get<float>() + button["w"].get<float>() <= width);
         CHECK(button["h"].get<float>() >= (touch ? 44 : 30));
-        CHECK(length(centre_of(window, name) - centre_of(window, "node.s1")) < 300);
+        const float radius = control(window, "node.s1")["w"].get<float>() / 2;
+        CHECK(length(centre_of(window, name) - centre_of(window, "node.s1")) < radius + 270);
       }
       window.key(ImGuiKey_Escape);
       CHECK(offered(window).empty());

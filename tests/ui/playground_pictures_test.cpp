@@ -110,7 +110,7 @@ constexpr std::array<Story, 13> stories{{
     {"play-log", 1, "Rebalance: c2", nullptr},
 }};
 
-constexpr std::array<Story, 7> card_stories{{
+constexpr std::array<Story, 9> card_stories{{
     {"play-network", 0, ", again (wrong)", nullptr},
     {"play-idempotency", 0, " again (wrong)", nullptr},
     {"play-saga", 1, "Refunded 2× (wrong)", "Refunded (ok)"},
@@ -118,6 +118,8 @@ constexpr std::array<Story, 7> card_stories{{
     {"play-ap", 0, ": stale (wrong)", "No quorum: 1 of 3"},
     {"play-quorums", 0, ": stale (wrong)", nullptr},
     {"play-gossip", 0, "(wrong)\nn6 has v", nullptr},
+    {"play-log", 0, "#9; #9 (wrong)", nullptr},
+    {"play-log", 1, "Reads p1, p2", nullptr},
 }};
 
 picture::Picture picture_of(const Played& played, const Rect& rect) {
@@ -254,6 +256,15 @@ TEST_CASE("playground pictures: gossip that has caught up is calm, also while mo
     played.seek(played.now_us() + seconds(1));
     CHECK_FALSE_MESSAGE(played.shows("(wrong)"), played.text());
   }
+}
+
+TEST_CASE("playground pictures: Raft's cards show an election, and the new leader's commits") {
+  Played played("play-raft");
+  REQUIRE(played.shows("s1 has Leader, term 1"));
+  played.inject(on_nodes(Action::crash, 0, {played.scene.session().find_node("s1")}));
+  for (const char* next : {"Candidate, term 2 (warning)", "Leader, term 2; Commit index 9",
+                           "9; 10 (not committed); 11 (not committed)", "9; 10; 11"})
+    REQUIRE_MESSAGE(played.comes_to_show(next), next, " in ", played.text());
 }
 
 TEST_CASE("playground pictures: a log in a tall card has large type") {

@@ -33,6 +33,13 @@ struct Redelivery {
   viz::Mark mark;
 };
 
+template <class P>
+PerEvent count_effects(const View<P>& world) {
+  PerEvent applied;
+  for (const Event& event : viz::recent_items(effects(world))) ++applied[key_of(event)];
+  return applied;
+}
+
 // Marks each event that reached its destination again.
 template <class P>
 std::vector<Redelivery> mark_redeliveries(const View<P>& world, PerEvent& applied,
@@ -168,8 +175,7 @@ void add_cursors_picture(const View<P>& world, IsLost is_lost, viz::Views& views
   name_role<Consumer>(world, phrase("consumer"), views);
   name_role<Coordinator>(world, phrase("coordinator"), views);
   name_role<Tracking>(world, phrase("target service"), views);
-  PerEvent applied;
-  for (const Event& event : viz::recent_items(effects(world))) ++applied[key_of(event)];
+  PerEvent applied = count_effects(world);
   const std::vector<Redelivery> redeliveries = mark_redeliveries(world, applied, views);
   mark_lost_events(world, is_lost, views);
   std::vector<NotableCase> cases;

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/protocols/partitioned_log/cards.h"
 #include "core/protocols/partitioned_log/consumer.h"
 #include "core/protocols/partitioned_log/partition.h"
 #include "core/protocols/partitioned_log/picture.h"
@@ -134,6 +135,7 @@ void add_effects(const View<P>& world, viz::Views& views) {
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
   if (wants_picture(views, "cursors")) add_cursors_picture(world, lost_event_test(world), views);
+  if (wants_cards(views)) add_cards(world, lost_event_test(world), views);
   if (!views.wants("log")) return;
   add_partitions(world, views);
   add_effects(world, views);

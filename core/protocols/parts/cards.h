@@ -1,6 +1,7 @@
 // What the cards of the built-in protocols share.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 
@@ -8,6 +9,9 @@
 #include "core/sim/data_views.h"
 
 namespace netsplit {
+
+// More entries of a log would not fit into a card.
+inline constexpr std::ptrdiff_t card_entries_max = 5;
 
 inline bool wants_cards(viz::Views& views) { return wants_picture(views, "cards"); }
 

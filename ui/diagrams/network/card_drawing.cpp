@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -101,6 +102,7 @@ struct PlacedItem {
   const viz::Cell* cell = nullptr;
   std::string text;
   std::size_t line_count = 1;
+  std::span<const viz::Cell> entries = {};  // of a log, to the right of the text
 
   float height() const { return px(5 + item_text_line * static_cast<float>(line_count)); }
 };
@@ -111,9 +113,29 @@ Rect text_room(const viz::Cell& item, const Rect& rect) {
           rect.h};
 }
 
+// Draws as many of the latest entries as fit after the label.
+void draw_entries(Surface surface, Rect row, const PlacedItem& placed) {
+  const float gap = px(2);
+  if (!placed.text.empty()) {
+    const Rect label = text_room(*placed.cell, row);
+    draw::text_in(surface, label, Type::body, palette().muted, placed.text);
+    row = Rect::between({label.x + draw::text_width(Type::body, placed.text) + 2 * gap, row.y},
+                        row.max());
+  }
+  float width = row.h;
+  for (const viz::Cell& entry : placed.entries)
+    width = std::max(width, draw::text_width(Type::mono, entry.text) + 2 * gap);
+  const auto fitting = static_cast<std::size_t>(std::max(0.f, (row.w + gap) / (width + gap)));
+  for (const viz::Cell& entry : placed.entries.last(std::min(fitting, placed.entries.size()))) {
+    cells::draw_box(surface, {row.x, row.y, width, row.h}, entry, entry.text);
+    row.x += width + gap;
+  }
+}
+
 void draw_item(const Scene& scene, Surface surface, const Rect& rect, const PlacedItem& placed) {
   const Palette& p = palette();
   const viz::Cell& item = *placed.cell;
+  if (!placed.entries.empty()) return draw_entries(surface, rect, placed);
   if (is_segmented(item)) return draw_segments(surface, rect, item);
   const bool is_removed = item.kind == CellKind::removed;
   const bool is_bar = item.kind == CellKind::bar || item.kind == CellKind::countdown;
@@ -129,7 +151,7 @@ void draw_item(const Scene& scene, Surface surface, const Rect& rect, const Plac
     const float part =
         static_cast<float>(item.value_after(scene.elapsed_us())) / static_cast<float>(item.total);
     draw::fill(surface, {rect.x, rect.y, rect.w * std::clamp(part, 0.f, 1.f), rect.h},
-               mix(p.panel, tint, 0.35f), px(5));
+               mix(p.panel, tint, item.status == viz::Status::muted ? 0.13f : 0.35f), px(5));
   }
   if (item.kind == CellKind::token)
     symbols::token(surface, {rect.right() - px(12), rect.center().y}, std::to_string(item.value),
@@ -180,21 +202,34 @@ float fit_items(std::vector<PlacedItem>& items, const Rect& room) {
   return cut_zoom;
 }
 
-// Leaves out the earliest items without a verdict, and then the earliest of all.
-std::vector<PlacedItem> shown_items(const Scene& scene, const viz::Card& card) {
+// The entries of a log share one line. A note before them becomes their label.
+std::vector<PlacedItem> placed_items(const Scene& scene, const viz::Card& card) {
   std::vector<PlacedItem> items;
-  for (const viz::Cell& item : card.items) items.push_back({&item, {}});
-  while (std::ssize(items) > card.lines) {
+  for (const viz::Cell& item : card.items) {
+    if (item.kind != CellKind::entry) {
+      items.push_back(
+          {&item, item.kind == CellKind::token ? item.text : item_text(item, scene.elapsed_us())});
+      continue;
+    }
+    const auto takes_entries = [](const PlacedItem& last) {
+      return !last.entries.empty() ||
+             (last.cell->kind == CellKind::text && last.cell->status == viz::Status::muted);
+    };
+    if (items.empty() || !takes_entries(items.back())) items.push_back({&item, {}});
+    std::span<const viz::Cell>& entries = items.back().entries;
+    entries = {entries.empty() ? &item : entries.data(), entries.size() + 1};
+  }
+  return items;
+}
+
+// Leaves out the earliest items without a verdict, and then the earliest of all.
+void keep_lines(std::vector<PlacedItem>& items, std::int32_t lines) {
+  while (std::ssize(items) > lines) {
     const auto plain = std::find_if(items.begin(), items.end() - 1, [](const PlacedItem& item) {
       return cells::sign(item.cell->status) == Icon::none;
     });
     items.erase(plain != items.end() - 1 ? plain : items.begin());
   }
-  for (PlacedItem& item : items) {
-    item.text = item.cell->kind == CellKind::token ? item.cell->text
-                                                   : item_text(*item.cell, scene.elapsed_us());
-  }
-  return items;
 }
 
 viz::Status gravest_status(const viz::Card& card) {
@@ -203,8 +238,8 @@ viz::Status gravest_status(const viz::Card& card) {
   return gravest;
 }
 
-void draw_card_frame(Surface surface, const Rect& rect, const viz::Card& card,
-                     Condition condition) {
+void draw_card_frame(Surface surface, const Rect& rect, const viz::Card& card, Condition condition,
+                     bool is_leader) {
   const Palette& p = palette();
   const float corner = px(card_corner_css);
   const bool is_running = condition == Condition::up && !card.is_off;
@@ -212,6 +247,7 @@ void draw_card_frame(Surface surface, const Rect& rect, const viz::Card& card,
   if (is_running) {
     const viz::Status status = gravest_status(card);
     const bool is_troubled = status >= viz::Status::warning;
+    if (is_leader && !is_troubled) return draw::frame(surface, rect, p.sky, corner, px(3));
     return draw::frame(surface, rect, is_troubled ? cells::ink(status, 0) : p.strong_line, corner,
                        px(is_troubled ? 1.8f : 1.2f));
   }
@@ -245,9 +281,12 @@ void draw_card(const Scene& scene, Surface surface, const Rect& rect, const viz:
   const Palette& p = palette();
   const auto index = static_cast<std::size_t>(card.node.value);
   const NodeShown& node = scene.moment.nodes[index];
-  draw_card_frame(surface, rect, card, node.condition);
-  const std::size_t all = card.items.size();
-  std::vector<PlacedItem> items = shown_items(scene, card);
+  draw_card_frame(surface, rect, card, node.condition, scene.views.is_leader(card.node));
+  std::vector<PlacedItem> items = placed_items(scene, card);
+  const std::size_t all = items.size();
+  const float items_height = rect.h - card_height(card, 0) + 1;
+  keep_lines(items,
+             std::min(card.lines, static_cast<std::int32_t>(items_height / px(item_line_css))));
   Rect title{rect.x + px(10), rect.y + px(2), rect.w - px(18), px(card_title_height - 3)};
   if (card.token != 0) {
     const std::string number = std::to_string(card.token);

@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 #include <cstddef>
+#include <cstdint>
 #include <utility>
 
 #include "ui/diagrams/network/card_drawing.h"
@@ -90,11 +91,39 @@ std::optional<CardLayout> layout_with(const Scene& scene, std::span<const viz::C
   layout.area = area_inside(places, layout.sizes, inside);
   // In a large room, long links would tear the scene apart.
   const float width_max = px(260) * std::max(2.f, static_cast<float>(places.size() - 1));
+  const float height_max = std::max(room.w * 0.6f, px(places.size() > 5 ? 420 : 210));
   const ImVec2 spare{std::max(0.f, layout.area.w - width_max),
-                     std::max(0.f, layout.area.h - std::max(room.w * 0.6f, px(210)))};
+                     std::max(0.f, layout.area.h - height_max)};
   layout.area = Rect::between(layout.area.min() + spare * 0.5f, layout.area.max() - spare * 0.5f);
   if (!are_apart(scene, places, layout, sizing.link_gap_css)) return std::nullopt;
   return layout;
+}
+
+// Large type is worth more than a wide card, as long as the items still fit into one line.
+std::optional<CardLayout> largest_layout(const Scene& scene, std::span<const viz::Card> cards,
+                                         std::span<const ImVec2> places, const Rect& room,
+                                         float zoom_max, float gap_css) {
+  // Two cards leave some room for their link, which in a tall room has other ways to go.
+  const float width_share_max = room.h > room.w && places.size() > 3 ? 0.45f : 0.39f;
+  for (const float zoom : card_zooms) {
+    if (zoom > zoom_max) continue;
+    const Zoom zoomed(zoom);
+    const int widest =
+        std::min(card_width_max, static_cast<int>(room.w * width_share_max / scale()));
+    const int narrowest = zoom > 1 ? roomy_width_min : card_width_min;
+    for (int width = widest; width >= narrowest; width -= card_width_step) {
+      for (const float line : {wrapped_item_line_css, item_line_css}) {
+        if (line > item_line_css && width >= roomy_width_min) continue;
+        auto layout =
+            layout_with(scene, cards, places, room,
+                        {static_cast<float>(width), line, zoom > 1.2f ? roomy_link_gap : gap_css});
+        if (!layout) continue;
+        layout->zoom = zoom;
+        return layout;
+      }
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -110,34 +139,19 @@ viz::Card card_of(const Scene& scene, NodeId node) {
   return card;
 }
 
-// Large type is worth more than a wide card, as long as the items still fit into one line.
 std::optional<CardLayout> lay_out_cards(const Scene& scene, std::span<const ImVec2> places,
                                         const Rect& room, float zoom_max) {
-  // Two cards leave some room for their link, which in a tall room has other ways to go.
-  const float width_share_max = room.h > room.w && places.size() > 3 ? 0.45f : 0.39f;
   if (scene.views.shown().cards.empty() || places.size() > card_nodes_max) return std::nullopt;
   std::vector<viz::Card> cards;
   for (NodeId node{0}; std::cmp_less(node.value, places.size()); ++node.value)
     cards.push_back(card_of(scene, node));
-  for (const float zoom : card_zooms) {
-    if (zoom > zoom_max) continue;
-    const Zoom zoomed(zoom);
-    const int widest =
-        std::min(card_width_max, static_cast<int>(room.w * width_share_max / scale()));
-    const int narrowest = zoom > 1 ? roomy_width_min : card_width_min;
-    for (int width = widest; width >= narrowest; width -= card_width_step) {
-      for (const float line : {wrapped_item_line_css, item_line_css}) {
-        if (line > item_line_css && width >= roomy_width_min) continue;
-        auto layout =
-            layout_with(scene, cards, places, room,
-                        {static_cast<float>(width), line, zoom > 1.2f ? roomy_link_gap : link_gap});
-        if (!layout) continue;
-        layout->zoom = zoom;
-        return layout;
-      }
-    }
-  }
-  return std::nullopt;
+  if (auto whole = largest_layout(scene, cards, places, room, zoom_max, link_gap)) return whole;
+  // A card that is cut short still says more than a shape does.
+  for (viz::Card& card : cards) card.lines = std::min(card.lines, 2);
+  if (auto cut = largest_layout(scene, cards, places, room, card_zooms.back(), link_gap))
+    return cut;
+  for (viz::Card& card : cards) card.lines = std::min(card.lines, 1);
+  return largest_layout(scene, cards, places, room.grown(px(4)), card_zooms.back(), peer_gap);
 }
 
 }  // namespace netsplit::ui
