@@ -171,15 +171,17 @@ void draw_item(const Scene& scene, Surface surface, const Rect& rect, const Plac
   }
 }
 
-// Returns false if the items are too high, or if one is too wide and `wraps` is off.
+// Returns false if the items are too high, or if a line is too wide.
 bool measure_items(std::vector<PlacedItem>& items, const Rect& room, bool wraps) {
   float height = -px(item_gap);
   bool are_whole = true;
   for (PlacedItem& item : items) {
     const float width = text_room(*item.cell, room).w;
-    const bool is_long = draw::text_width(Type::body, item.text) > width;
-    item.line_count = is_long && wraps ? draw::lines(Type::body, item.text, width).size() : 1;
-    are_whole = are_whole && (wraps || !is_long);
+    const std::vector<std::string_view> parts = wraps ? draw::lines(Type::body, item.text, width)
+                                                      : std::vector<std::string_view>{item.text};
+    item.line_count = std::max<std::size_t>(1, parts.size());
+    for (const std::string_view part : parts)
+      are_whole = are_whole && draw::text_width(Type::body, part) <= width;
     height += item.height() + px(item_gap);
   }
   return are_whole && height <= room.h + 1;
