@@ -317,7 +317,7 @@ inline void add_cards(const View<Protocol>& world, viz::Views& views) {
     card.value(views.text(plural(static_cast<std::uint64_t>(server.calls), "{} call", "{} calls")));
     if (first_client == nobody) return;
     const Time latency_us = LinkView(world).spec(first_client, id).latency.base_us;
-    card.note(phrase("{} away", {format_time_for_people(latency_us)}));
+    card.note(phrase("{} each way", {format_time_for_people(latency_us)}));
   });
 }
 

@@ -73,7 +73,7 @@ const std::map<std::string, std::vector<std::string>> claims = {
      {"Waits forever.*No orders", "Waits forever.*retry 1; Waiting for 2.8 s",
       "Waits forever.*No orders.*retry 1; Confirmed.*shop: Order 1"}},
     {"fig-latency",
-     {R"(8 of 8; Loaded in 641 ms \(wrong\); Target: 500 ms.*8 calls; 40 ms away)",
+     {R"(8 of 8; Loaded in 641 ms \(wrong\); Target: 500 ms.*8 calls; 40 ms each way)",
       "1 of 8.*8 of 8; Loaded in 81 ms", "Loaded in 641 ms.*8 calls.*Loaded in 81 ms.*1 call;"}},
     {"fig-bandwidth",
      {"Version 12; Sends all 200 records; 8 updates queued.*Behind by 8",
@@ -106,7 +106,7 @@ const std::map<std::string, std::vector<std::string>> claims = {
     {"fig-2pc",
      {"(Locked by #1; Voted yes.*){3}", "Order 3 waits.*(Locked by #1[^|]*In doubt.*){3}",
       "No commit record; Abort order 1.*(Order 1 aborted; Unlocked.*){3}",
-      "(Order 4 committed; Unlocked.*){3}"}},
+      "#2 timed out.*#3 timed out.*(Order 4 committed; Unlocked.*){3}"}},
     {"fig-saga",
      {R"(orders: Order created \| payments: Charged \$50 \| shipping: +\|)",
       R"(Order created \| payments: Charged \$50 \| shipping: Step failed)",
@@ -249,8 +249,8 @@ TEST_CASE("essay: a reader's move cancels the rest of the story, and outdates it
   CHECK(figure.window().node("coordinator")["condition"] == "down");
 
   figure.load("#fig-homogeneous");
-  for (int moment = 0; moment < 2; ++moment) press_and_wait(figure, "status.next_moment");
-  REQUIRE(figure.window().press("suggestion.0"));
+  for (int moment = 0; moment < 3; ++moment) press_and_wait(figure, "status.next_moment");
+  REQUIRE(figure.window().press("suggestion.1"));
   figure.window().frames(60, 0.1);
   CHECK(cards_of(figure).find("Misread") == std::string::npos);
   CHECK(figure.window().seen()["storyline"]["sentence"].get<std::string>().starts_with("Click"));

@@ -38,7 +38,7 @@ constexpr Palette dark{
     .grid = rgb(0x1A2230),
     .shadow = IM_COL32(0, 0, 0, 90),
     .kinds = {rgb(0x56B4E9), rgb(0x8FA2FF), rgb(0x4CC9C0), rgb(0xB9A0F0), rgb(0xD0B98C),
-              rgb(0x9CC56E), rgb(0xE795A5), rgb(0x8AA9C9)},
+              rgb(0x9CC56E), rgb(0xD6A0E0), rgb(0x8AA9C9)},
 };
 
 constexpr Palette light{
@@ -64,7 +64,7 @@ constexpr Palette light{
     .grid = rgb(0xE2E7EE),
     .shadow = IM_COL32(23, 32, 44, 26),
     .kinds = {rgb(0x0E6AA8), rgb(0x4A57C8), rgb(0x0B7C77), rgb(0x7045B5), rgb(0x7B6223),
-              rgb(0x4F7620), rgb(0xB03A55), rgb(0x476C92)},
+              rgb(0x4F7620), rgb(0x86399A), rgb(0x476C92)},
 };
 
 struct TypeSpec {

@@ -2,10 +2,13 @@
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "core/protocols/parts/cards.h"
 #include "core/protocols/two_phase_commit/views.h"
@@ -54,6 +57,34 @@ void add_latest_abort(const View<P>& world, NodeId id, const viz::Views& views,
   card.item(phrase("Abort order {}", {*aborted}));
 }
 
+// The orders that have just timed out, the latest result, and the orders that wait.
+inline void add_client_card(const RunView& world, NodeId id, const Client& client,
+                            viz::Views& views) {
+  constexpr std::int32_t orders_shown = 3;
+  viz::CardWriter card(views, id, orders_shown);
+  std::vector<const OperationRecord*> finished;
+  for (std::int64_t i = viz::first_recent_operation(world); i < world.history().size(); ++i) {
+    const OperationRecord& order = world.history()[i];
+    if (order.client == id && order.outcome != Outcome::pending) finished.push_back(&order);
+  }
+  const std::ptrdiff_t count = std::clamp<std::ptrdiff_t>(orders_shown - std::ssize(client.waiting),
+                                                          0, std::ssize(finished));
+  for (const OperationRecord* order : std::span(finished).last(static_cast<std::size_t>(count))) {
+    if (order->outcome == Outcome::unknown)
+      card.item(phrase("#{} timed out", {order->result}), viz::Status::warning);
+    else if (order != finished.back())
+      continue;
+    else if (order->outcome == Outcome::failed)
+      card.item(phrase("Order {} aborted", {order->result}));
+    else
+      card.item(phrase("Order {} committed", {order->result}), viz::Status::good);
+  }
+  for (const Transaction order : client.waiting) {
+    card.item(phrase("Order {} waits", {order}),
+              client.waiting.size() > 1 ? viz::Status::warning : viz::Status::plain);
+  }
+}
+
 template <class P>
 void add_cards(const View<P>& world, viz::Views& views) {
   std::int64_t shards = 0;
@@ -69,20 +100,8 @@ void add_cards(const View<P>& world, viz::Views& views) {
     card.note(phrase("Votes for order {}", {order}));
     card.item({}, viz::bar(shards - std::ssize(round.awaited), shards));
   });
-  world.template for_each<Client>([&](NodeId id, const Client& client) {
-    viz::CardWriter card(views, id, 3);
-    for (const Transaction order : client.waiting) {
-      card.item(phrase("Order {} waits", {order}),
-                client.waiting.size() > 1 ? viz::Status::warning : viz::Status::plain);
-    }
-    const OperationRecord* last = latest_operation(world, id);
-    if (last == nullptr || last->outcome == Outcome::pending) return;
-    if (last->outcome == Outcome::unknown)
-      return card.item(phrase("No answer"), viz::Status::warning);
-    if (last->outcome == Outcome::failed)
-      return card.item(phrase("Order {} aborted", {last->result}));
-    card.item(phrase("Order {} committed", {last->result}), viz::Status::good);
-  });
+  world.template for_each<Client>(
+      [&](NodeId id, const Client& client) { add_client_card(world, id, client, views); });
 }
 
 }  // namespace netsplit::two_phase_commit
