@@ -162,10 +162,9 @@ inline nlohmann::json scene_of(BrowserTab& tab) {
   return scene;
 }
 
-inline bool has_selected_step(const nlohmann::json& scene) {
-  return scene.contains("sequence") && scene["sequence"].is_object() &&
-         scene["sequence"]["row"] >= 0 &&
-         scene["sequence"]["row"] < scene["sequence"]["rows"].size();
+inline bool has_selected_step(BrowserTab& tab) {
+  const SequenceState& sequence = tab.workspace().sequence;
+  return sequence.explanation && sequence.row < sequence.explanation->steps.size();
 }
 
 // A figure starts before its author's faults, and stops at the shared time. A replay that the
@@ -193,6 +192,7 @@ inline void check_shared(BrowserTab& tab, float width, float height) {
   INFO("the link is ", link);
   CHECK(scene_of(tab) == sent);
   CHECK(tab.address() == link);
+  const bool sends_step = has_selected_step(tab);
   const OtherBrowser other;
   for (const bool is_figure : {false, true}) {
     CAPTURE(is_figure);
@@ -200,7 +200,10 @@ inline void check_shared(BrowserTab& tab, float width, float height) {
     if (!link.starts_with("#play-") && !link.starts_with("#try-")) receiver.rest();
     if (is_figure) play_authors_story(receiver, sent);
     nlohmann::json received = scene_of(receiver);
-    if (is_figure && !has_selected_step(sent) && has_selected_step(received))
+    if (is_figure && received.contains("node") && received["node"] == nobody.value)
+      received["node"] = sent["node"];  // a figure that starts earlier selects no node
+    if (is_figure && !sends_step && has_selected_step(receiver) && received.contains("sequence") &&
+        received["sequence"].is_object())
       received["sequence"]["row"] = sent["sequence"]["row"];  // it begins at the first fault
     if (link.find("v1.") == std::string::npos && sent["screen"] == "playground")
       received = received["screen"] == "playground" ? sent : received;  // it plays at once

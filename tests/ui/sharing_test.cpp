@@ -104,7 +104,7 @@ TEST_CASE("sharing: every playground's comparison arrives, and its saved picture
     tab.settle();
     const std::string picture = tab.window().app->picture();
     CHECK(has(picture, ">Without the remedy<"));
-    CHECK(has(picture, ">The same faults, with "));
+    CHECK(has(picture, ">With "));
     CHECK_FALSE(has(picture, "Open full size"));
   }
   CHECK(comparisons >= 6);

@@ -50,8 +50,8 @@ Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canva
   const std::vector<Rect> menus = open_menus();
   const bool narrow = scene.places.form == Form::narrow;
   std::vector<Rect> areas{canvas};
-  for (const Control& control : controls.list) {  // the toast stays above a node's action bar
-    if (control.name.starts_with("action."))
+  for (const Control& control : controls.list) {  // the toast stays above the buttons it may name
+    if (control.name.starts_with("action.") || control.name == "guide.undo")
       areas[0].h = std::min(areas[0].h, control.rect.y - canvas.y);
   }
   if (narrow) {

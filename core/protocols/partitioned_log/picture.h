@@ -61,7 +61,7 @@ std::vector<Redelivery> mark_redeliveries(const View<P>& world, PerEvent& applie
              views.text(is_applied ? phrase("applied again") : phrase("duplicate skipped")),
              views.text(
                  is_applied
-                     ? phrase("{}, and the service {} applied it a second time.", {cause, service})
+                     ? phrase("{}, and the service {} applied it again.", {cause, service})
                      : phrase("{}, and the service {} skipped the duplicate.", {cause, service}))});
         all.push_back({event.at_us, m.partition, m.offset, views.marks.back()});
       });

@@ -25,6 +25,11 @@ inline std::vector<viz::CardWriter> add_replica_cards(const RunView& world,
     const viz::Cell value = value_text(replica.cell.value.value_or(nothing));
     const bool is_behind = std::any_of(replicas.begin(), replicas.end(), is_missed);
     cards.emplace_back(views, replica.id, lines).value(is_behind ? viz::warning(value) : value);
+    const auto looks_older = [&](const ReplicaValue& other) {
+      return is_missed(other) && other.cell.value < replica.cell.value;
+    };
+    if (lines > 0 && std::any_of(replicas.begin(), replicas.end(), looks_older))
+      cards.back().item(phrase("An older write"), viz::Status::warning);
     views.states.push_back({replica.id, value});
   }
   return cards;

@@ -27,6 +27,7 @@ void add_role(const View<P>& world, NodeId id, const Server& server, viz::CardWr
   else
     card.note(phrase("Follower, term {}", {term}));
   viz::for_each_timer<ElectionTimeout>(world, id, [&](ElectionTimeout, viz::Cell left) {
+    if (left.value <= 0) return card.note(phrase("Timer expired"));  // while the server is paused
     card.item(phrase("Election in"), viz::muted(std::move(left)));
   });
 }

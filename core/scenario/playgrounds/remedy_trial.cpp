@@ -162,9 +162,12 @@ void RemedyTrial::find_harm() {
   found.harm = *harm;
   found.harm.sentence = source_of(views, harm->sentence);
   found.harm.label = source_of(views, harm->label);
-  found.seen_us = against == LiveStatus::blocked ? judged_us_ : harm->from_us;
+  // A trial that follows playback looks more often than once a second, but must have the same case.
+  const Time next_look_us =
+      since_us_ - 1 + (judged_us_ - since_us_ + second_us) / second_us * second_us;
+  found.seen_us = against == LiveStatus::blocked ? next_look_us : harm->from_us;
   found.from_us = story_start_us(timeline, harm->from_us, second_us);
-  found.to_us = std::max(judged_us_, harm->from_us + settling_s * second_us);
+  found.to_us = std::max({judged_us_, found.seen_us, harm->from_us + settling_s * second_us});
 }
 
 // A property reports only its first violation, so any violation counts against the remedy, however
@@ -191,7 +194,8 @@ void RemedyTrial::watch_remedy() {
       continue;
     const Event& event = trace[mark.event];
     const auto distance_us = [&](Time at_us) { return std::abs(at_us - found.harm.from_us); };
-    if (found.defence && distance_us(event.at_us) >= distance_us(found.defence->at_us)) continue;
+    // Of several marks at one time, the harm's sentence is about the last.
+    if (found.defence && distance_us(event.at_us) > distance_us(found.defence->at_us)) continue;
     found.defence = {event.node, event.at_us, source_of(views, mark.label)};
     found.sentence = source_of(views, mark.sentence);
   }

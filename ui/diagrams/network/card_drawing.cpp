@@ -194,7 +194,8 @@ float fit_items(std::vector<PlacedItem>& items, const Rect& room) {
                                       {1.f, true},
                                       {0.9f, true},
                                       {0.8f, false},
-                                      {0.8f, true}}) {
+                                      {0.8f, true},
+                                      {0.7f, false}}) {
     const Zoom zoom(factor);
     if (measure_items(items, room, wraps)) return factor;
   }
@@ -296,7 +297,8 @@ void draw_card(const Scene& scene, Surface surface, const Rect& rect, const viz:
     symbols::token(surface, {title.right() - radius + px(2), title.center().y}, number, true,
                    scene.stage.are_tokens_checked);
     title.w -= 2 * radius;
-  } else if (items.size() < all) {
+  }
+  if (items.size() < all) {
     const std::string more = "+" + std::to_string(all - items.size());
     draw::text_in(surface, title, Type::small, p.muted, more, Align::right);
     title.w -= draw::text_width(Type::small, more);

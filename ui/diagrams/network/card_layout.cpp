@@ -13,9 +13,11 @@ namespace netsplit::ui {
 namespace {
 
 constexpr std::size_t card_nodes_max = 12;
+constexpr std::size_t narrow_room_nodes_max = 4;
 constexpr std::array card_zooms{1.6f, 1.45f, 1.3f, 1.2f, 1.1f, 1.f, 0.9f, 0.8f};
 
 // In CSS pixels.
+constexpr float narrow_room_width = 322;
 constexpr int card_width_max = 164;
 constexpr int roomy_width_min = 128;  // a narrower card has to wrap or shrink its items
 constexpr int card_width_min = 88;
@@ -142,6 +144,10 @@ viz::Card card_of(const Scene& scene, NodeId node) {
 std::optional<CardLayout> lay_out_cards(const Scene& scene, std::span<const ImVec2> places,
                                         const Rect& room, float zoom_max) {
   if (scene.views.shown().cards.empty() || places.size() > card_nodes_max) return std::nullopt;
+  // So many cards would be too narrow to read, unless an author has chosen their words for that.
+  if (places.size() > narrow_room_nodes_max && room.w < px(narrow_room_width) &&
+      !scene.has_storyline())
+    return std::nullopt;
   std::vector<viz::Card> cards;
   for (NodeId node{0}; std::cmp_less(node.value, places.size()); ++node.value)
     cards.push_back(card_of(scene, node));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ui/analysis/lesson_detail.h"
+#include "ui/workspace/live.h"
 #include "ui/workspace/open_run.h"
 
 namespace netsplit::ui {
@@ -44,6 +45,7 @@ std::vector<LostMessage> recent_losses(const OpenRun& run) {
   const double us_per_second =
       std::max(static_cast<double>(run.scenario.speed_ppm), run.speed * 1e6);
   const bool by_hand = run.manual();
+  const AppliedInput* move = run.has_storyline() ? latest_user_input(run) : nullptr;
   const Time now_us = timeline.cursor_us();
   const std::uint64_t step = timeline.cursor_step();
   const EventIndex end = trace.first_after_step(step);
@@ -52,7 +54,8 @@ std::vector<LostMessage> recent_losses(const OpenRun& run) {
     const Event& event = trace[i];
     double age = by_hand ? static_cast<double>(step - event.step)
                          : static_cast<double>(now_us - event.at_us) / us_per_second;
-    if (run.has_storyline()) age = 0;  // a scene shows its cause until its end
+    // A scene shows its cause until its end, or until the reader's next move.
+    if (run.has_storyline() && (move == nullptr || move->input.at_us <= event.at_us)) age = 0;
     const bool of_earlier_step = event.step < run.stage.transition.first_step;
     if (age >= mark_life || of_earlier_step) break;
     if (event.kind != EventKind::lost || event.node == nobody || event.peer == nobody) continue;

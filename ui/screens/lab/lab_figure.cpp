@@ -11,6 +11,7 @@
 #include "core/report/compare.h"
 #include "ui/diagrams/playground_picture.h"
 #include "ui/diagrams/views/step_views.h"
+#include "ui/panels/checks.h"
 #include "ui/panels/panels.h"
 #include "ui/screens/lesson/lesson_frame.h"
 #include "ui/text/strings.h"
@@ -62,7 +63,7 @@ std::optional<FigureCaption> verification_caption(const Workspace& workspace) {
   const PropertyStatus status = task.result->standing;
   const std::optional<std::size_t> finding = shown_finding(workspace);
   return FigureCaption{status == PropertyStatus::violated ? viz::Status::bad : viz::Status::plain,
-                       capitalized(translated(task.result->headline)),
+                       headline_text(task.result->headline),
                        finding ? translated(task.result->findings[*finding].why) : ""};
 }
 

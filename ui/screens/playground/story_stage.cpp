@@ -55,7 +55,7 @@ StoryPlaces story_places(const Scene& scene, const Rect& rect, bool is_compared)
 
 // Two runs stand above each other in an upright window, and wherever that makes their cards larger.
 bool are_stacked(const Scene& scene, const Rect& rect) {
-  if (rect.w < px(620)) return rect.h > rect.w * 0.7f;
+  if (rect.w < px(620)) return rect.h > rect.w * 0.55f;
   if (has_second_picture(scene)) return false;
   const std::vector<ImVec2> places = place_nodes(scene.scenario, scene.session(), 1);
   const auto card_width = [&](ImVec2 pane) {

@@ -50,8 +50,14 @@ std::vector<StagedRun> storyline_runs(Workspace& workspace, const StorylinePlaye
     const bool has_remedy = is_remedy_on(workspace.scenario, workspace.session());
     runs.insert(has_remedy ? runs.begin() : runs.end(), StagedRun{other});
     const std::vector<std::string>& titles = workspace.scenario.playground->storyline->titles;
-    for (std::size_t i = 0; i < runs.size(); ++i)
-      runs[i].title = translated(workspace.scenario, titles[i]);
+    // The titles of two schedules name events, which the reader's own faults can prevent.
+    const bool are_titles_true =
+        follows_storyline(workspace) ||
+        remedy_of(workspace.scenario)->changes.find(R"("script")") == std::string::npos;
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+      runs[i].title = are_titles_true ? std::string(translated(workspace.scenario, titles[i]))
+                                      : t("Run {}", {i + 1});
+    }
   }
   if (follows_storyline(workspace)) return runs;
   for (StagedRun& staged : runs) {
