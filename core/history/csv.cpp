@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/base/spelling.h"
 #include "core/history/edn.h"
 #include "core/history/number_spelling.h"
 
@@ -84,12 +85,12 @@ std::string edn_of_cell(const std::string& column, const std::string& content, b
 }
 
 bool has_append(std::string_view rows, const std::vector<std::string>& columns, char separator) {
-  if (rows.find("append") == rows.npos) return false;
+  if (lower_case(rows).find("append") == rows.npos) return false;
   const auto f =
       static_cast<std::size_t>(std::find(columns.begin(), columns.end(), "f") - columns.begin());
   for (std::size_t at = 0; at < rows.size();) {
     const std::vector<std::string> cells = read_csv_row(rows, at, separator).cells;
-    if (f < cells.size() && trimmed(cells[f]).ends_with("append")) return true;
+    if (f < cells.size() && lower_case(trimmed(cells[f])).ends_with("append")) return true;
   }
   return false;
 }
@@ -116,9 +117,8 @@ std::vector<std::string> csv_header(std::string_view line, char& separator) {
     std::size_t at = 0;
     std::vector<std::string> columns = read_csv_row(line, at, candidate).cells;
     for (std::string& column : columns) {
-      column = trimmed(column);
+      column = lower_case(trimmed(column));
       if (column.starts_with(':')) column.erase(0, 1);
-      for (char& c : column) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
       if (column == "function" || column == "op" || column == "operation") column = "f";
       if (column == "client") column = "process";
     }

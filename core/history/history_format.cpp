@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/base/spelling.h"
 #include "core/history/csv.h"
 #include "core/history/edn.h"
 #include "core/history/log_line.h"
@@ -26,23 +27,23 @@ std::optional<Format> format_of_maps(std::string_view text, bool& of_client) {
   }
   if (!reader.more() || reader.peek() != '{') return std::nullopt;
   reader.take_one();
-  std::vector<std::string_view> keys;
+  std::vector<std::string> keys;
   bool typed = false;
   while (reader.more() && reader.peek() != '}') {
     const Result<std::string_view> key = reader.datum_text();
     if (!key) break;
-    keys.push_back(name_in(key.value()));
+    keys.push_back(lower_case(name_in(key.value())));
     reader.take_colon();
     const Result<std::string_view> value = reader.datum_text();
     if (!value) break;
     if (keys.back() == "process") of_client = !value.value().starts_with(':');
-    if (keys.back() == "type") typed = is_type(name_in(value.value()));
+    if (keys.back() == "type") typed = is_type(lower_case(name_in(value.value())));
   }
   const bool cut = text.size() > looked_at_max && !(reader.more() && reader.peek() == '}');
   const auto has = [&](std::string_view name) {
     return std::find(keys.begin(), keys.end(), name) != keys.end();
   };
-  if (has("Input") && (has("ClientId") || has("ClientID"))) return Format::etcd;
+  if (has("input") && has("clientid") && !has("process")) return Format::etcd;
   if (has("history") || (has("process") && has("type"))) return Format::maps;
   if (typed && has("value") && !has("f")) return Format::maps;
   if (cut && has("type") && (has("f") || has("value"))) return Format::maps;
@@ -84,8 +85,8 @@ std::string neighbour_of_history(std::string_view text) {
   while (reader.more() && reader.peek() != '}') {
     const Result<std::string_view> key = reader.datum_text();
     if (!key) return {};
-    const std::string_view name = name_in(key.value());
-    if (name == "process" || name == "history" || name == "Input") return {};
+    const std::string name = lower_case(name_in(key.value()));
+    if (name == "process" || name == "history" || name == "input") return {};
     if (name == "valid?") what = "results";
     if (what.empty() && (name == "generator" || name == "nodes")) what = "settings";
     reader.take_colon();

@@ -7,12 +7,14 @@
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/base/spelling.h"
 #include "core/history/csv.h"
 #include "core/history/etcd_operations.h"
 #include "core/history/history_format.h"
 #include "core/history/log_line.h"
 #include "core/history/number_spelling.h"
 #include "core/history/pairing.h"
+#include "core/history/recorded_fields.h"
 #include "core/history/time_order.h"
 
 namespace netsplit::check {
@@ -23,15 +25,22 @@ constexpr std::size_t operations_max = 1'000'000;
 // One line of a history, before invocations are joined with their answers.
 struct RecordedLine {
   std::string_view process;  // as it is written
-  std::string_view type;
+  std::string type;          // in lower case
   std::string_view function;
   std::string_view key;
   std::string_view value;
   std::string_view error;
   bool final = false;
-  std::int64_t time = no_recorded_time;
+  RecordedTime time;
   std::int64_t line = 0;
 };
+
+bool is_nemesis(std::string_view process) { return lower_case(name_in(process)) == "nemesis"; }
+
+// Who is no client breaks things. In JSON names are texts, so one of them is known by its name.
+bool injects_faults(std::string_view process) {
+  return process.starts_with(':') || is_nemesis(process);
+}
 
 class Recorder {
  public:
@@ -40,9 +49,12 @@ class Recorder {
   Status read_log(std::size_t from);
   Status read_maps(EdnReader& reader);
   void apply_times();
+  void warn_of_ignored_fields();
 
  private:
   Status read_map(EdnReader& reader);
+  Status add_map(const RecordedFields& fields, std::int64_t line);
+  RecordedTime time_of(const RecordedFields& fields, std::int64_t line);
   Status add(const RecordedLine& event);
   Status begin(const RecordedLine& event, std::int32_t client);
   Status end(const RecordedLine& event, std::int32_t client);
@@ -71,9 +83,13 @@ class Recorder {
     bool begins = false;        // the file says when its operations begin
   };
   std::vector<Client> clients_;
+  std::vector<WrittenField> written_;  // of the current map
   std::int64_t place_ = 0;
-  std::vector<std::int64_t> times_;  // by place
-  std::int64_t latest_time_ = no_recorded_time;
+  std::vector<RecordedTime> times_;  // by place
+  RecordedTime latest_time_;
+  bool are_times_comparable_ = true;
+  std::int64_t latest_index_ = 0;
+  std::map<std::string_view, std::int64_t> ignored_fields_;  // with the first line of each
   std::int64_t first_early_line_ = 0;  // its time is before that of an earlier line
   bool cut_ = false;                   // the text ends in the middle of a map, which is left out
 };
@@ -88,7 +104,7 @@ void Recorder::warn_cut(std::int64_t line) {
 }
 
 void Recorder::apply_times() {
-  const bool used = order_by_time(history_, times_);
+  const bool used = are_times_comparable_ && order_by_time(history_, times_);
   if (first_early_line_ == 0) return;
   history_.warnings.add(
       used ? phrase("The time goes backwards on line {}. Events were ordered by their times.",
@@ -96,6 +112,45 @@ void Recorder::apply_times() {
            : phrase("The time goes backwards on line {}. Events were ordered by their lines, "
                     "because the times are incomplete or inconsistent.",
                     {first_early_line_}));
+}
+
+void Recorder::warn_of_ignored_fields() {
+  constexpr std::size_t named_max = 8;
+  std::vector<Phrase> names;
+  for (const auto& [name, line] : ignored_fields_) {
+    const std::string quoted = shown({Datum::Kind::text, 0, std::string(name), {}});
+    names.push_back(names.size() < named_max ? phrase("{} (line {})", {supplied(quoted), line})
+                                             : Phrase("…"));
+    if (names.size() > named_max) break;
+  }
+  if (names.empty()) return;
+  history_.warnings.add(phrase(
+      "These fields were ignored: {}. If one of them holds the time, the key or the value, rename "
+      "it to time, key or value.",
+      {joined(names, ", ")}));
+}
+
+RecordedTime Recorder::time_of(const RecordedFields& fields, std::int64_t line) {
+  if (span(fields.time).empty()) {
+    const std::optional<std::int64_t> index = whole_number(fields.index);
+    if (index && *index < std::exchange(latest_index_, *index)) {
+      history_.warnings.add(phrase(
+          "The index goes backwards on line {}. Events were ordered by their lines.", {line}));
+    }
+    return {};
+  }
+  const std::optional<RecordedTime> time = read_time(fields.time);
+  if (time && (latest_time_ == RecordedTime{} || time->notation == latest_time_.notation))
+    return *time;
+  are_times_comparable_ = false;
+  history_.warnings.add(
+      time ? phrase("The time on line {} has another notation than the earlier times, so events "
+                    "were ordered by their lines.",
+                    {line})
+           : phrase("The time on line {} is neither a number nor in ISO 8601, such as "
+                    "2031-05-06T10:00:01Z, so events were ordered by their lines.",
+                    {line}));
+  return {};
 }
 
 // Whether the text ends in this line, and so perhaps in the middle of it: who wrote it was killed,
@@ -135,24 +190,25 @@ std::int32_t Recorder::client_number(std::string_view process) {
 
 std::int32_t Recorder::function_number(std::string_view function) {
   std::vector<std::string>& known = history_.functions;
-  auto at = std::find(known.begin(), known.end(), function);
-  if (at == known.end()) at = known.insert(known.end(), std::string(function));
+  const std::string name = lower_case(function);
+  auto at = std::find(known.begin(), known.end(), name);
+  if (at == known.end()) at = known.insert(known.end(), name);
   return static_cast<std::int32_t>(at - known.begin());
 }
 
 Status Recorder::add(const RecordedLine& event) {
   ++place_;
   times_.push_back(event.time);
-  if (event.time != no_recorded_time && event.time < latest_time_ && first_early_line_ == 0)
+  if (event.time != RecordedTime{} && event.time < latest_time_ && first_early_line_ == 0)
     first_early_line_ = event.line;
   latest_time_ = std::max(latest_time_, event.time);
-  // Who is no client breaks things. In JSON names are texts, so one of them is known by its name.
-  if (event.process.starts_with(':') || name_in(event.process) == "nemesis") {
+  if (injects_faults(event.process)) {
     history_.faults.push_back({std::string(event.function), span(event.value), place_, event.line});
     // A nemesis logs its faults as :info.
     const std::vector<std::string>& known = history_.functions;
-    const bool like_client = name_in(event.process) != "nemesis" ||
-                             std::find(known.begin(), known.end(), event.function) != known.end();
+    const bool like_client =
+        !is_nemesis(event.process) ||
+        std::find(known.begin(), known.end(), lower_case(event.function)) != known.end();
     if (like_client && event.type != "info") {
       history_.warnings.add(
           phrase("Line {} was taken for a fault and was not checked, because its process is {}.",
@@ -163,8 +219,8 @@ Status Recorder::add(const RecordedLine& event) {
   const std::int32_t client = client_number(event.process);
   if (event.type == "invoke") return begin(event, client);
   if (is_type(event.type)) return end(event, client);
-  return fault(event.line, "unknown :type \":" + std::string(event.type) +
-                               "\"; expected :invoke, :ok, :fail or :info");
+  return fault(event.line,
+               "unknown :type \":" + event.type + "\"; expected :invoke, :ok, :fail or :info");
 }
 
 // Adds the operation, which becomes the client's pending one.
@@ -212,7 +268,7 @@ Status Recorder::end(const RecordedLine& event, std::int32_t client) {
   }
   RecordedOperation& operation = history_.operations[static_cast<std::size_t>(who.pending)];
   const bool other_function =
-      !event.function.empty() && event.function != history_.function_of(operation);
+      !event.function.empty() && lower_case(event.function) != history_.function_of(operation);
   const Span key = span(event.key);
   if (other_function || (!key.empty() && !is_same_key(key, operation.key))) {
     history_.warnings.add_damage(
@@ -235,18 +291,17 @@ Status Recorder::end(const RecordedLine& event, std::int32_t client) {
 
 // Requires: a map is next.
 Status Recorder::read_map(EdnReader& reader) {
-  RecordedLine event;
-  event.line = reader.line();
+  const std::int64_t line = reader.line();
   reader.take_one();
-  std::string_view inner;
   const auto broken = [&](Error error) -> Status {
-    cut_ = !reader.more() && is_cut(event.line);
+    cut_ = !reader.more() && is_cut(line);
     if (!cut_) return error;
-    warn_cut(event.line);
+    warn_cut(line);
     return Done{};
   };
+  written_.clear();
   while (true) {
-    if (!reader.more()) return broken(fault(event.line, "\"{\" is never closed; expected \"}\""));
+    if (!reader.more()) return broken(fault(line, "\"{\" is never closed; expected \"}\""));
     if (reader.peek() == '}') break;
     const Result<std::string_view> key = reader.datum_text();
     if (!key) return broken(key.failure());
@@ -254,25 +309,25 @@ Status Recorder::read_map(EdnReader& reader) {
     const std::int64_t value_line = reader.line();
     const Result<std::string_view> value = reader.datum_text();
     if (!value) return broken(value.failure());
-    const std::string_view name = name_in(key.value());
-    if (name == "process") event.process = value.value();
-    if (name == "type") event.type = name_in(value.value());
-    if (name == "f") event.function = name_in(value.value());
-    if (name == "key") event.key = value.value();
-    if (name == "value") event.value = value.value();
-    if (name == "time") event.time = whole_number(value.value()).value_or(no_recorded_time);
-    if (name == "error") event.error = value.value();
-    if (name == "final?" || name == "final") event.final = value.value() == "true";
-    if (name == "history") {
-      inner = value.value();
-      if (event.process.empty()) event.line = value_line;
-    }
+    written_.push_back({name_in(key.value()), value.value(), value_line});
   }
+  const RecordedFields fields = sort_fields(written_);
   reader.take_one();
-  if (event.process.empty() && !inner.empty()) {
-    EdnReader nested(inner, history_.where, event.line);
-    return read_maps(nested);
-  }
+  if (!fields.process.empty() || fields.history.empty()) return add_map(fields, line);
+  EdnReader nested(fields.history, history_.where, fields.history_line);
+  return read_maps(nested);
+}
+
+Status Recorder::add_map(const RecordedFields& fields, std::int64_t line) {
+  RecordedLine event{.process = fields.process,
+                     .type = lower_case(name_in(fields.type)),
+                     .function = name_in(fields.function),
+                     .key = fields.key,
+                     .value = fields.value,
+                     .error = fields.error,
+                     .final = lower_case(name_in(fields.final)) == "true",
+                     .time = {},
+                     .line = line};
   if (event.process.empty() && event.function.empty()) {
     // Elle's examples have one client, and nothing but transactions.
     const bool transaction = is_type(event.type) && event.value.starts_with('[');
@@ -286,6 +341,10 @@ Status Recorder::read_map(EdnReader& reader) {
     return fault(event.line, "expected an integer :process");
   if (event.type.empty())
     return fault(event.line, "this operation has no :type; expected :invoke, :ok, :fail or :info");
+  event.time = time_of(fields, line);
+  for (const std::string_view name : fields.ignored) {
+    if (!injects_faults(event.process)) ignored_fields_.try_emplace(name, line);
+  }
   return add(event);
 }
 
@@ -313,7 +372,7 @@ Status Recorder::read_maps(EdnReader& reader) {
     } else if (last_map != reader.line() && (open.empty() || open.front().line == reader.line())) {
       // A line of a log between the maps, which may begin with a bracket too.
       open.clear();
-      const std::string_view skipped = reader.take_line();
+      const std::string skipped = lower_case(reader.take_line());
       const auto has = [&](const char* word) { return skipped.find(word) != skipped.npos; };
       if (((has(":process ") || has("\"process\"")) && has("type")) || resembles_operation(skipped))
         warn_skipped(reader.line());
@@ -356,7 +415,7 @@ Status Recorder::read_log(std::size_t from) {
     }
     RecordedLine event;
     event.process = found->process;
-    event.type = found->type;
+    event.type = lower_case(found->type);
     event.function = found->function;
     event.line = line;
     EdnReader rest(found->rest, history_.where, line);
@@ -440,6 +499,7 @@ Result<RecordedHistory> read_recorded(std::string text, std::string where) {
     Recorder recorder(history);
     read = recorder.read_maps(reader);
     if (read) recorder.apply_times();
+    recorder.warn_of_ignored_fields();
   }
   if (!read) return read.failure();
   if (history.operations.empty()) return no_operations(history.where);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/spelling.h"
+
 namespace netsplit::check {
 namespace {
 
@@ -52,7 +54,7 @@ std::optional<LogLine> operation_in(std::string_view line) {
     if (at == 0 || spaces.find(line[at - 1]) == std::string_view::npos) continue;
     std::string_view rest = line.substr(at);
     const std::string_view type = take_word(rest);
-    if (std::find(types.begin(), types.end(), type) == types.end()) continue;
+    if (std::find(types.begin(), types.end(), lower_case(type)) == types.end()) continue;
     const std::size_t end = line.find_last_not_of(spaces, at - 1);
     if (end == std::string_view::npos) continue;
     const std::size_t before = line.find_last_of(spaces, end);

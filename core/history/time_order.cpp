@@ -6,10 +6,10 @@
 
 namespace netsplit::check {
 
-bool order_by_time(RecordedHistory& history, const std::vector<std::int64_t>& times) {
+bool order_by_time(RecordedHistory& history, const std::vector<RecordedTime>& times) {
   if (std::is_sorted(times.begin(), times.end())) return false;
   struct Moment {
-    std::int64_t time;
+    RecordedTime time;
     bool completes;  // at equal times invocations come first, so those operations overlap
     std::int64_t* place;
   };
@@ -18,18 +18,18 @@ bool order_by_time(RecordedHistory& history, const std::vector<std::int64_t>& ti
     moments.push_back({times[static_cast<std::size_t>(place - 1)], completes, &place});
     return moments.back().time;
   };
-  std::vector<std::int64_t> latest(history.clients.size(), no_recorded_time + 1);
+  std::vector<RecordedTime> latest(history.clients.size());
   for (RecordedOperation& operation : history.operations) {
     if (operation.begins_unseen) return false;
-    const std::int64_t invoked = add(operation.invoked, false);
-    const std::int64_t completed =
+    const RecordedTime invoked = add(operation.invoked, false);
+    const RecordedTime completed =
         operation.completed > 0 ? add(operation.completed, true) : invoked;
-    std::int64_t& last = latest[static_cast<std::size_t>(operation.client)];
-    if (invoked < last || completed < invoked) return false;
+    RecordedTime& last = latest[static_cast<std::size_t>(operation.client)];
+    if (invoked == RecordedTime{} || invoked < last || completed < invoked) return false;
     last = completed;
   }
   for (RecordedFault& fault : history.faults) {
-    if (add(fault.at, false) == no_recorded_time) return false;
+    if (add(fault.at, false) == RecordedTime{}) return false;
   }
   std::stable_sort(moments.begin(), moments.end(), [](const Moment& a, const Moment& b) {
     return std::tie(a.time, a.completes) < std::tie(b.time, b.completes);

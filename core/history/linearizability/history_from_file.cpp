@@ -9,6 +9,7 @@
 
 #include "core/base/error_text.h"
 #include "core/base/names.h"
+#include "core/base/spelling.h"
 #include "core/history/linearizability/object_names.h"
 #include "core/history/workload.h"
 
@@ -276,7 +277,7 @@ Status Interpreter::add_transaction(const RecordedOperation& operation, const Da
 void Interpreter::observe_error(const RecordedOperation& operation, HistoryOperation& made) {
   const bool is_cas = made.verb == Verb::cas;
   if (operation.outcome != Outcome::failed || (!is_cas && made.verb != Verb::read)) return;
-  const std::string_view error = error_name(recorded_.text_of(operation.error));
+  const std::string error = lower_case(error_name(recorded_.text_of(operation.error)));
   if (error == "key-does-not-exist") {
     made.observation = is_cas ? Observation::cas_of_missing_key : Observation::read_of_missing_key;
     made.verb = Verb::read;
