@@ -5,8 +5,13 @@
 #   docker run --rm netsplit run lock-gc-pause
 #
 # The binary needs no libraries. BusyBox provides the shell that the Kubernetes Job uses.
+FROM busybox:1.37 AS binaries
+# A release has a binary for each architecture.
+COPY netsplit-linux-* /binaries/
+RUN cp "/binaries/netsplit-linux-$(uname -m)" /netsplit && chmod 755 /netsplit
+
 FROM busybox:1.37
-COPY --chmod=755 netsplit-linux-* /usr/local/bin/netsplit
+COPY --from=binaries /netsplit /usr/local/bin/netsplit
 COPY LICENSE NOTICES.txt /usr/share/doc/netsplit/
 USER 65534:65534
 ENTRYPOINT ["netsplit"]

@@ -27,7 +27,13 @@ verify() {
 
 while read -r line; do
   [ -n "$line" ] || continue
-  matches=$(compgen -G "$line") || matches=$line
-  while IFS= read -r scenario; do verify "$scenario"; done < <(sort <<<"$matches")
+  if [[ $line == *'**'* ]] && ! shopt -s globstar 2>/dev/null; then
+    echo "::error::A pattern with ** needs Bash 4 or newer. Name a folder, or use one pattern for each depth."
+    exit 2
+  fi
+  # The shell expands the pattern, and keeps it if nothing matches. An empty IFS keeps its spaces.
+  IFS=
+  for scenario in $line; do verify "$scenario"; done
+  unset IFS
 done <<<"$NETSPLIT_SCENARIOS"
 exit "$worst"

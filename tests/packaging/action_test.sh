@@ -23,6 +23,11 @@ verify_step 0 lock-fenced
 verify_step 1 "$work/*client.js" '' lock-fenced
 [ "$(grep -c '^## ' "$work/summary")" = 2 ] || fail "the summary has both reports"
 grep -q '^sequenceDiagram' "$work/summary" || fail "the summary has a diagram"
+mkdir -p "$work/designs/a/b"
+cp "$work/a broken client.js" "$work/designs/top.js"
+cp "$work/a broken client.js" "$work/designs/a/b/deep.js"
+verify_step 1 "$work/designs/**/*.js"
+[ "$(grep -c '^## ' "$work/summary")" = 2 ] || fail "** matches any number of folders, including none"
 verify_step 2 "$work/none-*.js" "$work/*client.js"
 
 ! run_action Linux X64 main || fail "a branch is not a release"
