@@ -51,6 +51,10 @@ auto Counterfactuals::outcome_of(std::vector<Input> schedule) const -> Outcome {
     if (session->steps() > replayed_steps_max) return Outcome::unknown;
   }
   if (state->standing != PropertyStatus::violated) return Outcome::holds;
+  // A timer that is still pending may yet satisfy the property.
+  if (violated_.kind == PropertyKind::finally && run_.ending() == Ending::quiet &&
+      session->ending() != Ending::quiet)
+    return Outcome::unknown;
   return state->witness.why == violated_.witness.why ? Outcome::same_violation
                                                      : Outcome::other_violation;
 }

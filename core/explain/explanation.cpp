@@ -260,7 +260,10 @@ std::vector<Phrase> step_details(const Explanation& explanation, const Explained
   std::vector<Phrase> details;
   for (const ExplainedStatement& statement : step.statements)
     details.push_back(joined(std::array{statement.place, statement.call}, ": "));
-  details.insert(details.end(), step.changes.begin(), step.changes.end());
+  // A call to a part names the part, but a service's field could be the caller's or the callee's.
+  const bool is_ambiguous = step.is_code && (step.handler || step.is_response);
+  for (const Phrase& change : step.changes)
+    details.push_back(is_ambiguous ? explanation.nodes[step.node] + ": " + change : change);
   for (const Phrase& change : step.sender_changes)
     details.push_back(explanation.nodes[step.sender] + ": " + change);
   for (const std::string& line : step.output) details.emplace_back("console.log: " + line);

@@ -71,6 +71,10 @@ declare var crypto: {
 declare function setTimeout(callback: (...values: any[]) => unknown, milliseconds?: number, ...values: any[]): object;
 /** Cancels the timer for which `setTimeout` has returned this object. */
 declare function clearTimeout(timer: object | null | undefined): void;
+/** Calls the function again and again. Unlike `ctx.every`, it does not wait until the previous run has ended. */
+declare function setInterval(callback: (...values: any[]) => unknown, milliseconds?: number, ...values: any[]): object;
+/** Cancels the timer for which `setInterval` has returned this object. */
+declare function clearInterval(timer: object | null | undefined): void;
 
 /** A role: an exported class whose fields are a node's state and whose methods are its handlers. */
 type Role<State = object> = new () => State;
@@ -405,6 +409,7 @@ interface CacheHandle {
   set(key: Key, value: unknown, options?: Timeout & IfValue & {
     /** The key expires after this time. */ ttl?: Duration;
     /** Sets the key only if it does not exist. */ ifAbsent?: boolean;
+    /** Sets the key only if it exists. */ ifPresent?: boolean;
   }): Promise<boolean>;
   /** Returns the new value. A missing key counts as 0. In the same step, `ttl` gives the key an expiry if it has none. */
   increment(key: Key, by?: number, options?: Timeout & { /** The expiry of a key that has none. */ ttl?: Duration }): Promise<number>;
@@ -427,6 +432,7 @@ type OrderBy = string | string[];
 type SelectOptions = ReadOptions & {
   /** A column, such as "priority desc", or an array of them. */ orderBy?: OrderBy;
   /** The maximum number of rows. */ limit?: number;
+  /** The number of rows to skip first. */ offset?: number;
 };
 type Isolation = "read committed" | "snapshot" | "repeatable read" | "serializable";
 interface Statements {

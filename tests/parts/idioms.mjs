@@ -19,6 +19,7 @@ export const same = [
   { fields: 'timer = null; n = 0;', body: 'this.timer = setTimeout(() => ++this.n, 200); setTimeout(() => this.n += 2, 1); await pause(ctx); clearTimeout(this.timer); clearTimeout(null); await new Promise((resolve) => setTimeout(resolve, 300)); return this.n;' },
   { fields: 'timer = null;', body: 'await new Promise((resolve) => { this.timer = setTimeout(resolve, 1); }); const next = new Promise((resolve) => setTimeout(resolve, 1, "kept")); clearTimeout(this.timer); return next;' },
   'const ids = [crypto.randomUUID(), crypto.randomUUID()]; return [ids[0].slice(0, 8) === ids[1].slice(0, 8), ids.map((id) => /^[\\da-f]{8}-[\\da-f]{4}-4[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$/.test(id))];',
+  { fields: 'timer = null; begun = 0; ended = 0;', body: 'await new Promise((resolve) => { this.timer = setInterval(async (last) => { if (++this.begun === last) { clearInterval(this.timer); resolve(); } await new Promise((done) => setTimeout(done, 400)); ++this.ended; }, 10, 3); }); const overlap = this.begun - this.ended; await new Promise((resolve) => setTimeout(resolve, 600)); return [overlap, this.begun, this.ended];' },
   // The order and the copy make no difference here.
   stored('new Map([["b", 1], ["a", 2]])', 'let sum = 0; for (const n of this.x.values()) sum += n; return sum;'),
   stored('new Set([2, 1])', 'const [one, other] = this.x; return Math.max(one, other);'),
@@ -188,7 +189,6 @@ export const refused = [
   ['return process.env.MODE;', /ctx.parameters/],
   ['return typeof new AbortController();', /option timeout/],
   ['return Buffer.from("a").length;', /use strings/],
-  ['setInterval(() => {}, 1).unref();', /ctx.every/],
   ['return new WeakMap().has({});', /use a Map/],
   ['return String(10n);', /without the n/],
   ['for await (const n of [1]) return n;', /use await in a loop/],

@@ -48,7 +48,7 @@ function sql_of(table, [, method, first, second = {}]) {
   switch (method) {
     case 'get': case 'select':
       return `SELECT to_json(t) FROM ${table} t WHERE ${where_sql(first)} ORDER BY ${[second.orderBy ?? [], 'id'].flat()}
-        LIMIT ${second.limit ?? 'ALL'} ${second.forUpdate ? 'FOR UPDATE' : ''} ${second.skipLocked ? 'SKIP LOCKED' : ''}`;
+        LIMIT ${second.limit ?? 'ALL'} OFFSET ${second.offset ?? 0} ${second.forUpdate ? 'FOR UPDATE' : ''} ${second.skipLocked ? 'SKIP LOCKED' : ''}`;
     case 'update':
       return `UPDATE ${table} SET ${Object.entries(second).map(([column, value]) =>
         `${column} = ${value?.add ? `${column} + ${value.add}` : value}`)} WHERE ${where_sql(first)}`;
@@ -257,7 +257,8 @@ function random_program(seed) {
   const u = () => pick(1, 2, 3, 4, null);
   const where = () => pick(id(), id(), {}, {}, { n: { atLeast: n() } }, { n: { below: 20 } }, { n: n() },
     { id: { in: [id(), id()] } }, { u: { in: [u(), u()] } }, { n: { not: pick(n(), [n(), n()]) } });
-  const window = () => ({ orderBy: pick('id', 'n', 'n desc', ['u desc', 'n']), limit: pick(undefined, 0, 1, 1, 2) });
+  const window = () => ({ orderBy: pick('id', 'n', 'n desc', ['u desc', 'n']), limit: pick(undefined, 0, 1, 1, 2),
+    offset: pick(undefined, undefined, 1) });
   const new_id = () => pick(1, 3, 4, 5, 6);
   const left = pick([4, 4], [4, 4], [4, 4, 4]);
   const next = (index, waiting) => {

@@ -50,7 +50,7 @@ function cache_on(redis) {
   return {
     get: async (key) => JSON.parse(await run('GET', key)),
     set: (key, value, options) => change(options, 'SET', key, JSON.stringify(value),
-      ...options.ttl ? ['PX', options.ttl / 1000] : [], ...options.ifAbsent ? ['NX'] : []),
+      ...options.ttl ? ['PX', options.ttl / 1000] : [], ...options.ifAbsent ? ['NX'] : [], ...options.ifPresent ? ['XX'] : []),
     increment: (key, by, { ttl }) => ttl ? run('EVAL', increment_with_ttl, 1, key, by, ttl / 1000) : run('INCRBY', key, by),
     expire: (key, ttl, options) => change(options, 'PEXPIRE', key, ttl / 1000),
     delete: (key, options) => change(options, 'DEL', key),
@@ -70,6 +70,7 @@ function random_steps(seed) {
   const steps = Array.from({ length: 80 }, () => pick(
     ['get', key()], ['get', key()], ['wait', hour_ms], ['delete', key(), condition()],
     ['set', key(), value(), { ...expiry(), ...condition() }], ['set', key(), value(), { ...expiry(), ifAbsent: true }],
+    ['set', key(), value(), { ...expiry(), ifPresent: true }],
     ['increment', key(), pick(1, 1, 0, -1), expiry()], ['increment', key(), 1, expiry()],
     ['expire', key(), pick(ttl(), ttl(), 0), condition()]));
   if (seed % 10 === 0) steps[40] = ['crash'];

@@ -16,7 +16,8 @@
  */
 /**
  * @typedef {object} Runtime  what named_nodes.js uses of this file
- * @property {{latency_us: number, default_timeout: Duration}} network
+ * @property {{latency_us: number, default_timeout: Duration, node_named: (name: string) => any}}
+ *   network
  */
 (function (/** @type {Native} */ native, /** @type {Prelude} */ prelude,
   /** @type {Context} */ ctx) {
@@ -144,7 +145,8 @@
   };
 
   // The scenario's shortest latency, which named_nodes.js sets. It is used only for warnings.
-  const network = { latency_us: 0, default_timeout: "3s" };
+  /** @type {Runtime["network"]} */
+  const network = { latency_us: 0, default_timeout: "3s", node_named: (name) => name };
 
   // JavaScript counts in milliseconds, so a very small number is probably meant as milliseconds.
   /** @type {(what: string, time: unknown) => void} */
@@ -196,18 +198,38 @@
     return wait_for(wait);
   };
 
-  // A snapshot keeps the identity of an object in a field, so an empty object can name the timer.
   // As in Node.js, a delay that is no number between 1 and 2^31 - 1 becomes one millisecond.
-  /** @type {typeof setTimeout} */
-  const set_timeout = (callback, milliseconds, ...values) => {
-    prelude.require_handler("setTimeout");
-    if (typeof callback !== "function") say("setTimeout needs a function: setTimeout(() => …, 100)");
+  /** @type {(name: string, callback: unknown, milliseconds: unknown) => number} */
+  const timer_delay_ms = (name, callback, milliseconds) => {
+    prelude.require_handler(name);
+    if (typeof callback !== "function") say(`${name} needs a function: ${name}(() => …, 100)`);
     const given_ms = Math.trunc(Number(milliseconds ?? 0));
     if (Number.isNaN(given_ms))
-      native.note("setTimeout waits 1 ms, because its delay is no number: write 5000 for 5 s");
-    const delay_ms = given_ms >= 1 && given_ms < 2 ** 31 ? given_ms : 1;
+      native.note(`${name} waits 1 ms, because its delay is no number: write 5000 for 5 s`);
+    return given_ms >= 1 && given_ms < 2 ** 31 ? given_ms : 1;
+  };
+
+  // A snapshot keeps the identity of an object in a field, so an empty object can name the timer.
+  /** @type {typeof setTimeout} */
+  const set_timeout = (callback, milliseconds, ...values) => {
+    const delay_ms = timer_delay_ms("setTimeout", callback, milliseconds);
     const timer = {};
     sleep(1000 * delay_ms, { timer, delay_ms }).then(() => callback(...values));
+    return timer;
+  };
+
+  // The next run is due whether or not this one has ended, so the runs can overlap.
+  /** @type {typeof setInterval} */
+  const set_interval = (callback, milliseconds, ...values) => {
+    const delay_ms = timer_delay_ms("setInterval", callback, milliseconds);
+    const timer = {};
+    const arm = () => {
+      sleep(1000 * delay_ms, { timer, delay_ms }).then(() => {
+        arm();
+        callback(...values);
+      });
+    };
+    arm();
     return timer;
   };
 
@@ -230,7 +252,10 @@
     if (index >= 0) ctx.cancel("sleep", sleep_fields(waits().splice(index, 1)[0].ticket?.["_#slot"]));
   };
 
-  Object.assign(globalThis, { setTimeout: set_timeout, clearTimeout: clear_timeout });
+  Object.assign(globalThis, {
+    setTimeout: set_timeout, clearTimeout: clear_timeout,
+    setInterval: set_interval, clearInterval: clear_timeout,
+  });
 
   /** @type {Context["until"]} */
   const until = (condition) => {
@@ -287,6 +312,14 @@
       unknown: { value: true, enumerable: true, writable: true },
     });
 
+  // Promise.any() reports the failures of all its calls as one error. Returns other errors as they are.
+  /** @param {unknown} error */
+  const as_failure = (error) => {
+    const errors = error instanceof AggregateError ? error.errors : [];
+    if (errors.length === 0 || !errors.every((one) => one instanceof Failure)) return error;
+    return errors.find(is_unknown) ?? errors[0];
+  };
+
   /** @type {Context["retry"]} */
   const retry = async (attempt, options) => {
     const { attempts = 3, backoff = "500ms", when = is_unknown } =
@@ -299,6 +332,9 @@
       try {
         return await attempt();
       } catch (error) {
+        // A further variable would be saved with the sleep below, and so change released runs.
+        // eslint-disable-next-line no-ex-assign
+        error = as_failure(error);
         if (!(error instanceof Failure)) throw error;
         unknown ||= error.unknown;
         if (!(left > 1) || !when(error)) throw unknown ? as_unknown(error) : error;
@@ -329,7 +365,7 @@
 
   /** @param {unknown} error */
   const ignore_failure = (error) => {
-    if (!(error instanceof Failure)) throw error;
+    if (!(as_failure(error) instanceof Failure)) throw error;
   };
 
   // This is a function of its own, so that a past failure is not saved with the loop below.
@@ -379,8 +415,9 @@
     respond(ticket, "Reply", without_undefined(value), ending.record);
   };
 
-  /** @type {(ticket: Fields | undefined, error: unknown) => void} */
-  const fail = (ticket, error) => {
+  /** @type {(ticket: Fields | undefined, thrown: unknown) => void} */
+  const fail = (ticket, thrown) => {
+    const error = as_failure(thrown);
     if (!(error instanceof Failure)) throw error;
     const { code, unknown } = error;
     if (!ticket) return;
@@ -449,7 +486,7 @@
   /** @type {(to: any, message: string, fields: any, options?: any) => unknown} */
   const either_call = (to, message, fields, options) => is_record(options) && "onTimeout" in options
     ? call_with_callbacks(to, message, fields, /** @type {CallOptions} */ (options))
-    : call(to, message, fields, options);
+    : call(typeof to === "string" ? network.node_named(to) : to, message, fields, options);
   /** @type {Context["sleep"]} */
   const checked_sleep = (time) => {
     check_unit("the sleep", time);

@@ -57,6 +57,14 @@
     return handle;
   };
 
+  // A finding calls the instances of a service "pod1" and "pod2", and so may the script.
+  /** @type {(groups: Group[], name: string) => NetworkNode} */
+  const node_named = (groups, name) => {
+    const nodes = groups.flatMap((group) => members(group, ctx.all(group.role)));
+    return nodes.find((node) => node.name === name) ??
+      say(`there is no node ${name}: expected ${nodes.map((node) => node.name).join(", ")}`);
+  };
+
   /** @param {Group[]} groups */
   const add_parts = (groups) => {
     const handles_by_name = {};
@@ -177,16 +185,30 @@
     }
   };
 
-  // A part's card has an item for each row of its tables, such as "1: stock=3".
-  /** @type {(view: any) => { text: string, status?: string }[]} */
-  const card_items = ({ kind, columns = [], rows = [] }) => kind !== "table" ? [] :
-    rows.slice(-64).map((/** @type {any} */ { label, cells = [], status }) => {
-      const fields = cells.flatMap((/** @type {unknown} */ cell, /** @type {number} */ i) =>
-        typeof cell === "object" || cell === "" ? []
-          : [cells.length > 1 || columns[i + 1] !== "value" ? `${columns[i + 1] ?? ""}=${cell}` : cell]);
-      const text = [label ?? "", fields.join(", ")].filter((part) => part !== "").join(": ");
-      return { text: [...text].slice(0, 70).join(""), status };
+  // A card is narrow, so a row such as "1: stock=3" names its columns only if it is short.
+  /** @type {(row: any, columns: string[]) => { text: string, status?: string }} */
+  const card_row = ({ label = "", cells = [], status }, columns) => {
+    /** @type {[string, unknown][]} */
+    const fields = cells.flatMap((/** @type {unknown} */ cell, /** @type {number} */ i) =>
+      typeof cell === "object" || cell === "" ? [] : [[columns[i + 1] ?? "", cell]]);
+    const named = fields.map(([name, cell]) => `${name}=${cell}`).join(", ");
+    const is_bare = `${label}${named}`.length > 14 || (fields.length === 1 && fields[0][0] === "value");
+    const text = [label, is_bare ? fields.map(([, cell]) => cell).join(", ") : named]
+      .filter((part) => part !== "").join(": ");
+    return { text: [...text].slice(0, 70).join(""), status };
+  };
+
+  // A part's card has the rows of its table. Of several tables, it has the names and the last rows.
+  /** @type {(node: NetworkNode, views: any[]) => object} */
+  const card_of = (node, views) => {
+    const tables = views.filter(({ kind }) => kind === "table");
+    const items = tables.flatMap(({ title = "", columns = [], rows = [] }) => {
+      const shown = rows.slice(tables.length > 1 ? -2 : -64).map((/** @type {any} */ row) => card_row(row, columns));
+      const name = `${title.slice(title.lastIndexOf(".") + 1).slice(0, 60)} (${rows.length})`;
+      return tables.length > 1 ? [{ text: name, status: "muted" }, ...shown] : shown;
     });
+    return { node, items, lines: tables.length > 1 ? 6 : 3 };
+  };
 
   /** @type {(exports: Record<string, any>, changed_defaults: string) => object} */
   return (exports, changed_defaults) => {
@@ -195,6 +217,7 @@
     for (const { role } of parts) note_unstated_options(role);
     if (changed_defaults) change_defaults(parts, JSON.parse(changed_defaults));
     runtime.network.latency_us = shortest_latency_us(exports.scenario);
+    runtime.network.node_named = node_named.bind(null, groups);
     groups.forEach(check_units);
     rename_namesakes(groups);
     add_parts(groups);
@@ -209,7 +232,7 @@
       const owned = viewed.flatMap((role) =>
         world.all(role).map((part) => ({ node: part.node, own: [role.views(part)].flat() })));
       const cards = owned.filter(({ own }) => !own.some((/** @type {any} */ view) => view.cards))
-        .map(({ node, own }) => ({ node, items: own.flatMap(card_items) }));
+        .map(({ node, own }) => card_of(node, own));
       return [...owned.flatMap(({ own }) => own), { cards }];
     };
     const unstated = unstated_in(exports.scenario);

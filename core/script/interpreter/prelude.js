@@ -89,7 +89,6 @@
     'ctx.after("1s", "name")';
   for (const [name, text] of Object.entries({
     Promise: wait, queueMicrotask: wait,
-    setInterval: 'in an async handler, use ctx.every("1s", async () => { … })',
     eval: "eval is not supported: write the code in the file",
     Function: "Function is not supported: write the function in the file",
     WeakRef: "WeakRef depends on garbage collection: use a Map",
@@ -104,7 +103,7 @@
     "cosh", "exp", "expm1", "hypot", "log", "log10", "log1p", "log2", "sin", "sinh", "tan", "tanh"])
     gone(Math, name, `Math.${name} cannot be used: ${inexact}`);
   gone(Math, "random", 'Math.random is not deterministic: use ctx.chance("10%"), ctx.choose(n) ' +
-    "or ctx.uniqueId()");
+    'or ctx.uniqueId(); for jitter, give a range, as in ctx.sleep(["1s", "2s"])');
 
   // QuickJS has no locales. Its results equal those of Node.js only for plain words and numbers.
   const { localeCompare } = String.prototype;

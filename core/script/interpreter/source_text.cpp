@@ -13,7 +13,8 @@ SourceText::SourceText(std::string source) : source_(std::move(source)) {
     if (tokens_.is_keyword(i, "async") || tokens_.is_keyword(i, "await"))
       has_async_ = has_async_ || !tokens_.is(i + 1, {"(", "=", ";", ","});
     // The callback of a timer is saved like an async handler.
-    for (const std::string_view name : {"setTimeout", "clearTimeout"}) {
+    for (const std::string_view name :
+         {"setTimeout", "clearTimeout", "setInterval", "clearInterval"}) {
       if (tokens_.is_keyword(i, name) && !tokens_.is(tokens_.partner(i + 1) + 1, {"{"}))
         has_async_ = has_async_ || !declares(name);
     }

@@ -38,7 +38,7 @@ export class Cache extends Part {
     return {
       get: (key, options) => command("Get", { key }, options),
       set: (key, value, options) =>
-        command("Set", { key, value }, options, ["ttl", "ifAbsent", "ifValue"]),
+        command("Set", { key, value }, options, ["ttl", "ifAbsent", "ifPresent", "ifValue"]),
       increment(key, by = 1, options) {
         const amount = redis.integer(`the amount in ${link.name}.increment`, by,
           'an integer, as in increment(key, 1, { ttl: "1min" })');
@@ -67,8 +67,8 @@ export class Cache extends Part {
   Get(ctx, from, { key }) { return this.value(key); }
 
   /** @type {OnRequest} */
-  Set(ctx, from, { key, value, ttl, ifAbsent, ifValue }) {
-    if (ifValue !== undefined && !this.holds(String(key), ifValue)) return false;
+  Set(ctx, from, { key, value, ttl, ifAbsent, ifPresent, ifValue }) {
+    if ((ifPresent || ifValue !== undefined) && !this.holds(String(key), ifValue)) return false;
     if (ifAbsent && this.entries.has(String(key))) return false;
     this.store(ctx, String(key), value);
     this.setExpiry(ctx, String(key), ttl);

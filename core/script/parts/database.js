@@ -2,7 +2,7 @@
 // tests/parts/postgres_test.mjs compares it with a real server.
 import { requester } from "netsplit/parts";
 import { database_handle } from "./database_handle.js";
-import { by_id, changed, matches, selected } from "./query.js";
+import { by_id, changed, matches, page_of, selected } from "./query.js";
 import { Replica } from "./replica.js";
 import { check_schema, columns_of, key_values, unique_keys, with_nulls } from "./schema.js";
 import { TableStore } from "./tables.js";
@@ -115,7 +115,7 @@ export class Database extends TableStore {
   /** @type {OnCall} */
   Select(ctx, from, { tx, _after, ...query }) {
     return this.statement(ctx, { tx, _after }, (open) => query.forUpdate
-      ? this.lockRows(ctx, open, query) : this.read(ctx, open, query).slice(0, query.limit));
+      ? this.lockRows(ctx, open, query) : page_of(this.read(ctx, open, query), query));
   }
 
   /** @type {OnCall} */
@@ -226,6 +226,7 @@ export class Database extends TableStore {
   // After waiting for a row, read committed tests the condition again on the row's new version.
   // A row that was deleted and inserted again is another row, which the statement does not see.
   // The rows are sorted before they are locked, and the limit counts only those that are returned.
+  // As in PostgreSQL, the rows that an offset skips are locked too.
   /**
    * @type {(ctx: Context, open: Transaction, query: Query,
    *   visit?: (row: TableRow) => unknown) => Promise<TableRow[]>}
@@ -234,7 +235,7 @@ export class Database extends TableStore {
     const { table, where, limit, skipLocked } = query;
     const locked = [];
     for (const { id } of this.read(ctx, open, query)) {
-      if (locked.length === limit) break;
+      if (limit === 0 || locked.length - (query.offset ?? 0) === limit) break;
       const lock = row_lock(table, id);
       this.checkUnchanged(open, table, id);
       if (skipLocked && this.holder(open, [lock])) continue;
@@ -247,7 +248,7 @@ export class Database extends TableStore {
       locked.push(row);
       await visit?.(row);
     }
-    return locked;
+    return locked.slice(query.offset);
   }
 
   /**

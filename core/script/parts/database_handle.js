@@ -130,11 +130,13 @@ class Session {
 
   /** @type {Statements["select"]} */
   select(table, where = {}, options) {
-    const { limit = 0, orderBy } = options ?? {};
-    if (!Number.isInteger(limit) || limit < 0)
-      throw new TypeError(`the limit is ${limit}: expected a number of rows`);
+    const { limit = 0, offset = 0, orderBy } = options ?? {};
+    for (const [name, count] of Object.entries({ limit, offset })) {
+      if (!Number.isInteger(count) || count < 0)
+        throw new TypeError(`the ${name} is ${count}: expected a number of rows`);
+    }
     return this.read("Select", { table, where: this.conditions(table, where, orderBy) }, options,
-      ["orderBy", "limit"]);
+      ["orderBy", "limit", "offset"]);
   }
 
   /** @type {Statements["insert"]} */

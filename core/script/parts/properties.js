@@ -15,13 +15,21 @@ const quoted = (value) => {
   return typeof value === "string" ? JSON.stringify(value) : shown(value);
 };
 
+// Whether the code is one chain, such as db.rows("a").map(…), whose start can stand for all of it.
+/** @type {(code: string) => boolean} */
+const is_mapped_list = (code) => {
+  const outer = code.replace(/\([^()]*\)|\[[^[\]]*\]/g, "");
+  if (outer !== code) return is_mapped_list(outer);
+  return /^([\w$.]|\?\.)+\.(flatMap|map)(\.(filter|flat|sort))*$/.test(code.replace(/\s+\./g, "."));
+};
+
 // A witness names what a selector picks by quoting its code, if that is short.
 /** @type {(select: Selector<unknown>, otherwise: string) => string} */
 const subject = (select, otherwise) => {
   if (typeof select !== "function")
     throw new TypeError("expected a selector, such as ({ payments }) => payments.charged");
-  const code = String(select).replace(/^[^=]*=>\s*/, "").replace(/\.(flatMap|map)\(.*$/s, "")
-    .replace(/ \?\? (\[\]|\w+|"[^"]*")$/, "");
+  const whole = String(select).replace(/^[^=]*=>\s*/, "").replace(/ \?\? (\[\]|\w+|"[^"]*")$/, "");
+  const code = is_mapped_list(whole) ? whole.replace(/\.(flatMap|map)\(.*$/s, "") : whole;
   return code.length <= 60 && !/[\n;]/.test(code) ? code : otherwise;
 };
 

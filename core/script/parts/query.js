@@ -93,6 +93,9 @@ const compare = (a = null, b = null) => {
 /** @type {(a: TableRow, b: TableRow) => number} */
 export const by_id = (a, b) => compare(a.id, b.id);
 
+/** @type {(value: unknown) => boolean} */
+const is_random_uuid = (value) => typeof value === "string" && /^\w{8}-\w{4}-4\w{3}-/.test(value);
+
 // Returns the matching rows in order, without applying the limit. PostgreSQL may return the rows
 // that `orderBy` leaves tied in any order. Requires: the rows are ordered by id.
 /** @type {(ctx: Context, rows: TableRow[], query: Query, row_order: string) => TableRow[]} */
@@ -102,6 +105,8 @@ export const selected = (ctx, rows, { where, orderBy, limit }, row_order) => {
   const by_keys = (a, b) => keys.reduce(
     (order, { column, sign }) => order || sign * compare(a[column], b[column]), 0);
   const result = rows.filter((row) => matches(row, where)).sort(by_keys);
+  if (result.length > 1 && keys.length > 0 && is_random_uuid(result[0][keys[0].column]))
+    noteSimplification("uuid order");
   if (!result.some((row, i) => i > 0 && by_keys(result[i - 1], row) === 0)) return result;
   if (row_order === "any") {
     // The rotations and their reversals are few, and include every order of three rows.
@@ -113,6 +118,9 @@ export const selected = (ctx, rows, { where, orderBy, limit }, row_order) => {
   if (!may_reverse || result.length > 2) noteSimplification("row order");
   return may_reverse && ctx.chance("10%") ? result.reverse() : result;
 };
+
+/** @type {(rows: TableRow[], query: Query) => TableRow[]} */
+export const page_of = (rows, { limit = Infinity, offset = 0 }) => rows.slice(offset, offset + limit);
 
 // Only the database can see that a statement does not fit a row. It fails the statement with this
 // prefix, and the handle turns that failure into an error at the caller's line.

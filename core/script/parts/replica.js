@@ -1,5 +1,5 @@
 // A database's standby. design() adds it as the node NAME_replica.
-import { selected } from "./query.js";
+import { page_of, selected } from "./query.js";
 import { TableStore } from "./tables.js";
 
 export class Replica extends TableStore {
@@ -10,8 +10,7 @@ export class Replica extends TableStore {
   async Select(ctx, from, { after = 0, ...query }) {
     if (this.applied() < after) await ctx.until(() => this.applied() >= after);
     this.checkTypes(query.table, query.where);
-    return selected(ctx, this.storedRows(query.table), query, this.options.rowOrder)
-      .slice(0, query.limit);
+    return page_of(selected(ctx, this.storedRows(query.table), query, this.options.rowOrder), query);
   }
 
   /** @type {OnCall} */
@@ -45,4 +44,10 @@ export class Replica extends TableStore {
     while (this.disk._log.length > 0 && this.disk._log[0].position <= position)
       this.apply(this.disk._log.shift().writes);
   }
+
+  /** @type {typeof TableStore.signatures} */
+  static signatures = {
+    Get: ({ table, id, ...options }) => [table, id, { replica: true, ...options }],
+    Select: ({ table, where, ...options }) => [table, where, { replica: true, ...options }],
+  };
 }

@@ -207,8 +207,11 @@ export class Topic extends Part {
     const progress = cursors.filter((/** @type {Cursor} */ cursor) => cursor.committed > 0)
       .map((/** @type {Cursor} */ { group, partition, committed }) =>
         [`offset of group ${group}, partition ${partition}`, committed]);
+    const rebalances = cursors.filter((/** @type {Cursor} */ cursor) => cursor.generation > 0)
+      .map((/** @type {Cursor} */ { group, partition, generation }) =>
+        [`rebalances of group ${group}, partition ${partition}`, generation]);
     delete others.partitions;
-    return { ...others, records: topic.records, ...Object.fromEntries(progress) };
+    return { ...others, records: topic.records, ...Object.fromEntries([...progress, ...rebalances]) };
   }
 
   // A committed offset does not show that the earlier records were processed, so no row is marked.
