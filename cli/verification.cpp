@@ -19,6 +19,7 @@
 #include "core/report/run_report.h"
 #include "core/report/variation_report.h"
 #include "core/report/verify_report.h"
+#include "core/report/verify_summary.h"
 #include "core/run/script_bundle.h"
 #include "core/scenario/registry.h"
 
@@ -37,13 +38,16 @@ class VerifyProgress {
       if (!line_.is_enabled() || !property.fails() || !announced_.insert(property.name).second)
         continue;
       line_.clear();
-      note("found a violation of " + property.name +
+      note((property.is_error_check() ? "found an error in the code"
+                                      : "found a violation of " + property.name) +
            (interrupt_reports_ ? "; Ctrl-C prints the report so far" : ""));
     }
     if (!line_.is_due()) return;
+    const std::uint64_t left = report.single_faults.pending;
     line_.show(
         "Verifying: " + counted(report.single_faults.runs + report.random.runs, "run", "runs") +
         ", " + counted(report.states, "state", "states") + ", " +
+        (left > 0 ? counted(left, "single fault", "single faults") + " left, " : "") +
         std::to_string(elapsed_ms / 1000) + " s");
   }
 
@@ -56,6 +60,8 @@ class VerifyProgress {
 VerifyRequest request_for(const VerifyOptions& options, const std::string& what) {
   VerifyRequest request = options.request;
   request.explains_every_message = options.every_message;
+  if (!options.time && request.runs_max == UINT64_MAX)
+    request.finishing_ms_max = request.must_finish ? endless_finishing_ms : usual_finishing_ms;
   if (what.ends_with(".js") || what.ends_with(".mjs"))
     request.file = what.substr(what.find_last_of("/\\") + 1);
   return request;
@@ -67,6 +73,36 @@ Scenario with_heading(const VerifyOptions& options, const Verification& done) {
   const std::string file = request_for(options, done.what).file;
   if (!file.empty() && scenario.title == untitled_script) scenario.title = file;
   return scenario;
+}
+
+std::string finishing_command(const VerifyOptions& options, const std::string& what) {
+  VerifyRequest request = options.request;
+  request.runs_max = UINT64_MAX;
+  request.must_finish = true;
+  return printed_command("verify", what) + repeated_option("--set", options.set) +
+         command_arguments(search_options(request));
+}
+
+// The lines below the properties. The short form ends with a hint if the report has room for one.
+std::vector<CoverageLine> coverage_lines(const VerifyOptions& options, const Verification& done) {
+  const auto relied =
+      std::ssize(failed_variations(done.report, Variation::Consequence::assumption));
+  const bool hides_runs =
+      relied > 0 && !options.assumptions &&
+      (options.verbose || done.report.outcome() != VerifyOutcome::only_as_written);
+  if (options.verbose) {
+    std::vector<CoverageLine> lines = verify_coverage(done.scenario, done.report, done.elapsed_ms);
+    if (hides_runs) lines.insert(lines.begin() + relied, {{}, "--assumptions shows how"});
+    return lines;
+  }
+  std::vector<CoverageLine> lines = brief_coverage(done.scenario, done.report);
+  if (lines.size() < brief_lines_max) {
+    lines.push_back(
+        {"Details",
+         std::string("--verbose lists what was tried") +
+             (hides_runs ? ", and --assumptions what fails without each assumption" : "")});
+  }
+  return lines;
 }
 
 std::vector<std::string*> links_in(VerifyReport& report) {
@@ -152,9 +188,10 @@ const VerifiedProperty* Verification::first_finding(const VerifyOptions& options
 
 SearchControl verify_control(const VerifyOptions& options) {
   const bool has_run_limit = options.request.runs_max != UINT64_MAX;
-  return search_control(options.threads, has_run_limit
-                                             ? options.time
-                                             : options.time.value_or(std::chrono::seconds(10)));
+  return search_control(options.threads,
+                        has_run_limit
+                            ? options.time
+                            : options.time.value_or(std::chrono::milliseconds(usual_verify_ms)));
 }
 
 Result<Verification> run_verification(const VerifyOptions& options, const std::string& what,
@@ -171,22 +208,20 @@ Result<Verification> run_verification(const VerifyOptions& options, const std::s
 
 std::string headline_of(const VerifyOptions& options, const Verification& done) {
   const bool fails_strict = options.strict && !done.warnings.empty();
-  return (fails_strict ? "failed because of warnings (--strict); " : "") +
-         verify_headline(done.report).english();
+  std::string headline = verify_headline(done.report).english();
+  if (done.report.outcome() == VerifyOutcome::unfinished && can_finish(done.report))
+    headline += "; to finish, run " + finishing_command(options, done.what);
+  return (fails_strict ? "Failed because of warnings (--strict). " : "") + headline;
 }
 
 void print_verification(const VerifyOptions& options, const Verification& done,
                         const std::string& out) {
   constexpr std::size_t label_columns = 15;
   const VerifyReport report = with_full_urls(done.report, options.page_address());
-  std::string text = report_heading(with_heading(options, done)) +
-                     "Result: " + headline_of(options, done) + "\n\n" +
-                     verified_properties_text(report, options.assumptions);
-  std::vector<CoverageLine> lines = verify_coverage(done.scenario, report, done.elapsed_ms);
-  const auto relied = std::ssize(failed_variations(report, Variation::Consequence::assumption));
-  if (relied > 0 && !options.assumptions)
-    lines.insert(lines.begin() + relied, {{}, "--assumptions shows how"});
-  text += coverage_text(lines, label_columns);
+  std::string text = headline_of(options, done) + "\n" +
+                     (options.verbose ? report_heading(with_heading(options, done)) : "") +
+                     verified_properties_text(report, {options.verbose, options.assumptions}) +
+                     coverage_text(coverage_lines(options, done), label_columns);
   if (!out.empty()) {
     text +=
         pad_right("File", label_columns) +

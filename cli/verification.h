@@ -32,6 +32,7 @@ struct VerifyOptions {
   bool link = false;
   bool every_message = false;
   bool assumptions = false;
+  bool verbose = false;
 
   int printed_files() const;  // how many of the files are standard output
   // From --page, or else from NETSPLIT_PAGE. May be empty.
@@ -57,7 +58,7 @@ SearchControl verify_control(const VerifyOptions& options);
 Result<Verification> run_verification(const VerifyOptions& options, const std::string& what,
                                       Scenario scenario, const SearchControl& control);
 
-// "x is violated"
+// "Broken: x is violated"
 std::string headline_of(const VerifyOptions& options, const Verification& done);
 // `out` is the file for the counterexample, and may be empty.
 void print_verification(const VerifyOptions& options, const Verification& done,

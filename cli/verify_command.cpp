@@ -67,13 +67,16 @@ void add_verify_command(Commands& commands) {
                "Show the first counterexample in the desktop app or a browser");
   command.text("--page", "URL", options.page,
                "Prefix share links with the address of the web app [default: $NETSPLIT_PAGE]");
+  command.flag("--verbose", options.verbose,
+               "List what each verdict covers, and what was and was not tried");
   command.flag("--every-message", options.every_message,
                "List every message of a counterexample, instead of its calls or main messages");
   command.flag("--assumptions", options.assumptions,
                "Show the run that fails without each assumption on which a pass relies");
   command.flag("--link", options.link, "Print long share links on a terminal too");
   command.duration("--time", options.time,
-                   "Stop each scenario after this time [default: 10s, or no limit with --runs]");
+                   "Stop each scenario after this time [default: about 10s, or up to 1min if the "
+                   "single faults need it; no limit with --runs]");
   command.options(search_options(options.request));
   command.set(options.set);
   command.seed_shard(options.request.seed);
@@ -89,7 +92,8 @@ void add_verify_command(Commands& commands) {
   command.strict(options.strict);
   command.memory_limit();
   command.help(
-      {"The command tries every single fault, and shares the remaining time among the fuzzer, "
+      {"The first line says whether you are done. The command tries every single fault, and shares "
+       "the remaining time among the fuzzer, "
        "sweeps and both model checkers, under the "
        "scenario's fault model or the default model. Each property is violated, holds in every run "
        "with up to some number of faults (✓), has no violation in some number of sampled runs (~), "
@@ -106,7 +110,8 @@ void add_verify_command(Commands& commands) {
          "A property is violated unexpectedly, --robust found a workload that fails, or --strict "
          "found a warning"},
         {bad_input, bad_input_help},
-        {undecided, "No violation was found, but a property was not tested"}}});
+        {undecided,
+         "No violation was found, but a property was not tested, or --finish could not be met"}}});
 }
 
 }  // namespace netsplit::cli

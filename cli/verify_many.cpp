@@ -11,7 +11,6 @@
 #include "core/base/platform/files.h"
 #include "core/library/library.h"
 #include "core/report/explanation_text.h"
-#include "core/report/variation_report.h"
 #include "core/scenario/json_reader.h"
 
 namespace netsplit::cli {
@@ -21,12 +20,12 @@ struct ScenarioResult {
   std::string name;
   int status = as_expected;
   std::string headline;
-  bool is_sampled = false;  // the pass of some property is not a proof
-  bool fails_when_varied = false;
+  VerifyOutcome outcome{};
 
   const char* mark() const {
-    if (status == as_expected && fails_when_varied) return "! ";
-    if (status == as_expected) return is_sampled ? "~ " : "✓ ";
+    if (status == as_expected && outcome == VerifyOutcome::only_as_written) return "! ";
+    if (status == as_expected && outcome == VerifyOutcome::sampled) return "~ ";
+    if (status == as_expected && outcome == VerifyOutcome::proved) return "✓ ";
     return status == not_as_expected ? "✗ " : "? ";
   }
 };
@@ -170,14 +169,8 @@ class ManyVerifications {
     if (prints_text_) print_verification(options_, done, out);
     if (Status saved = files.save(options_, done); !saved) return saved;
 
-    const std::vector<VerifiedProperty>& properties = done.report.properties;
-    const bool is_sampled =
-        std::any_of(properties.begin(), properties.end(), [](const VerifiedProperty& one) {
-          return one.status() == VerifiedProperty::Status::no_violation;
-        });
     results_.push_back({name, conclude_verification(options_, done), headline_of(options_, done),
-                        is_sampled,
-                        !failed_variations(done.report, Variation::Consequence::workload).empty()});
+                        done.report.outcome()});
     for (TestCase& test : verification_tests(options_, done)) tests_.push_back(std::move(test));
     json_.push_back(Json::parse(verification_json(options_, done)));
     json_.back()["name"] = name;

@@ -62,7 +62,7 @@ struct JobProgress {
   std::uint64_t depth = 0;
   std::uint64_t failing = 0;  // seeds
   std::uint64_t states = 0;   // fuzz: abstract states; verify: those of the model checkers
-  std::uint64_t left = 0;     // shrink: inputs in the smallest script so far
+  std::uint64_t left = 0;     // shrink: inputs in the smallest script so far; verify: single faults
   FIELDS(elapsed_ms, done, total, steps, frontier, depth, failing, states, left)
 };
 
@@ -112,13 +112,12 @@ struct JobResult {
   bool offers_small_setup = false;
   std::int64_t elapsed_ms = 0;
   // The rest is of a verification. The gaps are also among the lines of `coverage`.
-  Phrase summary;      // see verify_summary()
+  VerifyOutcome outcome = VerifyOutcome::not_tested;
   Phrase start_times;  // that a pass covers
   std::vector<JobCall> calls;
   std::vector<Gap> gaps;
-  std::uint64_t untried_faults = 0;  // single faults that a sampled pass had no time for
-  FIELDS(kind, standing, headline, coverage, findings, offers_small_setup, elapsed_ms, summary,
-         start_times, calls, gaps, untried_faults)
+  FIELDS(kind, standing, headline, coverage, findings, offers_small_setup, elapsed_ms, outcome,
+         start_times, calls, gaps)
 };
 
 // What a job last said: how far it is and what it has found by then, or what came out, or why

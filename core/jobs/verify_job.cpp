@@ -1,5 +1,4 @@
 // The window's job that verifies a scenario.
-#include <algorithm>
 #include <cstdint>
 #include <utility>
 
@@ -7,6 +6,7 @@
 #include "core/report/variation_report.h"
 #include "core/report/verify_gaps_report.h"
 #include "core/report/verify_report.h"
+#include "core/report/verify_summary.h"
 #include "core/run/property_text.h"
 
 namespace netsplit::jobs {
@@ -62,6 +62,7 @@ JobResult result_of_verified(const VerifyReport& report, bool is_final) {
   JobResult result;
   result.kind = JobKind::verify;
   result.headline = verify_headline(report);
+  result.outcome = report.outcome();
   if (report.verdict() == RunVerdict::as_expected) result.standing = PropertyStatus::holds;
   for (const VerifiedProperty& property : report.properties) {
     if (property.counterexample) result.standing = PropertyStatus::violated;
@@ -79,6 +80,7 @@ Result<JobResult> verify(const JobRequest& request, const SearchControl& control
     JobProgress at;
     at.done = report.single_faults.runs + report.random.runs;
     at.states = report.states;
+    at.left = report.single_faults.pending;
     for (const VerifiedProperty& property : report.properties)
       at.failing += property.counterexample ? 1 : 0;
     if (std::exchange(reported, at.failing) != at.failing)
@@ -90,17 +92,11 @@ Result<JobResult> verify(const JobRequest& request, const SearchControl& control
   if (!report) return report.failure();
   JobResult result = result_of_verified(report.value(), true);
   result.coverage = verify_coverage(request.scenario, report.value(), control.elapsed_ms());
-  const fuzz::SingleFaultReport& single = report.value().single_faults;
-  const auto is_sampled = [](const JobFinding& finding) { return finding.is_sampled; };
-  if (result.standing == PropertyStatus::holds &&
-      std::any_of(result.findings.begin(), result.findings.end(), is_sampled))
-    result.untried_faults = single.faults - single.faults_tried;
   for (const auto consequence :
        {Variation::Consequence::workload, Variation::Consequence::assumption}) {
     for (const TriedVariation* one : failed_variations(report.value(), consequence))
       result.findings.push_back(finding_of_variation(*one));
   }
-  result.summary = verify_summary(report.value());
   result.start_times = start_times_phrase(report.value());
   result.gaps = gaps_of(report.value());
   if (result.standing != PropertyStatus::violated) result.calls = calls_of_verified(report.value());

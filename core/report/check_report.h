@@ -30,8 +30,8 @@ struct Gap {
   Phrase label;
   Phrase what;
   std::string setting;        // the code that would close the gap; may be empty
-  bool is_idle_code = false;  // code that never ran, or never succeeded
-  FIELDS(label, what, setting, is_idle_code)
+  bool is_prominent = false;  // even the short form of a report shows it
+  FIELDS(label, what, setting, is_prominent)
 
   CoverageLine line() const { return {label, setting.empty() ? what : what + ": " + setting}; }
 };

@@ -13,10 +13,28 @@ using VariationStatus = TriedVariation::Status;
 Phrase variations_with(const VerifyReport& report, VariationStatus status) {
   std::vector<Phrase> names;
   for (const TriedVariation& one : report.variations) {
-    if (one.status == status && (one.gap.empty() || one.kind != Variation::Kind::long_wait))
-      names.push_back(one.what);
+    if (one.status != status) continue;
+    names.push_back(one.case_count > 1 && status == VariationStatus::passed
+                        ? phrase("{} ({} cases)", {one.what, one.case_count})
+                        : one.what);
   }
   return joined(names, "; ");
+}
+
+Phrase how_to_fix(Variation::Kind kind) {
+  switch (kind) {
+    case Variation::Kind::second_call:
+      return phrase(
+          "Make the calls safe to overlap and to repeat, for example with a conditional write, a "
+          "lock on the row, or an idempotency key that both calls share.");
+    case Variation::Kind::timeout:
+      return phrase(
+          "Make a slow call harmless, for example with a conditional write or a fencing token.");
+    default:
+      return phrase(
+          "Make the outcome independent of when a call arrives, for example by checking and "
+          "writing in one atomic step.");
+  }
 }
 
 }  // namespace
@@ -38,7 +56,10 @@ Phrase variation_verdict(const TriedVariation& variation) {
 }
 
 Phrase variation_advice(const TriedVariation& variation) {
-  return phrase("If that cannot happen in your system, state it: {}", {variation.statement});
+  if (variation.consequence == Variation::Consequence::assumption)
+    return phrase("If that cannot happen in your system, state it: {}", {variation.statement});
+  return phrase("{} Only if this cannot happen in your system, state that: {}",
+                {how_to_fix(variation.kind), variation.statement});
 }
 
 Phrase start_times_phrase(const VerifyReport& report) {
@@ -47,8 +68,6 @@ Phrase start_times_phrase(const VerifyReport& report) {
   bool is_stated = true;
   for (const TriedVariation& one : report.variations) {
     if (one.kind != Variation::Kind::start_time) continue;
-    if (one.status == VariationStatus::irrelevant && !report.reads_clock)
-      return phrase("the verdict covers every start time, because no task or clock depends on it");
     is_stated = false;
     sampled += one.case_count;
   }
@@ -82,8 +101,15 @@ std::vector<Gap> untried_variations(const VerifyReport& report) {
   std::vector<Gap> gaps;
   std::vector<Phrase> without_time;
   for (const TriedVariation& one : report.variations) {
+    // A forecast visits every timer, so only code that reads a clock can hide much from it.
+    if (one.status == VariationStatus::forecast && one.gap.empty()) {
+      gaps.push_back({phrase("Not simulated"),
+                      phrase("{}; only a forecast that skips the polling has passed", {one.what}),
+                      {},
+                      report.reads_clock});
+    }
     if (!is_untried(one)) continue;
-    if (!one.gap.empty()) gaps.push_back({phrase("Not tried"), one.gap, {}});
+    if (!one.gap.empty()) gaps.push_back({phrase("Not tried"), one.gap, {}, true});
     if (one.status == VariationStatus::not_tried) without_time.push_back(one.what);
     if (one.status == VariationStatus::fixed && one.gap.empty())
       gaps.push_back({phrase("Not modelled"), one.what, one.setting});

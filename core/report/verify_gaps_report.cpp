@@ -96,15 +96,19 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
   idle.push_back(calls_phrase(report, [](const TriedCall& call) { return call.request.empty(); }));
   add(phrase("Not exercised"), joined(idle, ", "));
   add(phrase("No success"), calls_without(report, CallOutcome::succeeded));
-  for (Gap& gap : lines) gap.is_idle_code = true;
+  std::vector<Phrase> waits;
+  for (const VerifiedProperty& one : report.properties) {
+    if (!one.awaited_timer.empty() && !one.counterexample)
+      waits.push_back(
+          phrase("{} can stay false until {}", {supplied(one.name), one.awaited_timer}));
+  }
+  add(phrase("Slow recovery"), joined(waits, "; "));
+  for (Gap& gap : lines) gap.is_prominent = true;
   add(phrase("Never reached"), names_phrase(report.not_reached));
   if (report.verdict() != RunVerdict::as_expected) return lines;
 
   const fuzz::SingleFaultReport& single = report.single_faults;
-  const bool is_sampled = any_property([](const VerifiedProperty& one) {
-    return one.status() == VerifiedProperty::Status::no_violation;
-  });
-  if (is_sampled && !single.is_complete()) {
+  if (report.lacks_single_faults()) {
     const Phrase left = single.is_truncated
                             ? phrase("most single faults, because the run is long")
                             : plural(single.faults - single.faults_tried,

@@ -14,6 +14,7 @@
 #include "core/report/sweep_file.h"
 #include "core/report/variation_report.h"
 #include "core/report/verify_gaps_report.h"
+#include "core/report/verify_summary.h"
 #include "core/run/property_text.h"
 #include "core/scenario/fault_model_json.h"
 
@@ -27,18 +28,6 @@ Phrase extent_phrase(std::uint32_t faults) {
   if (faults == Proof::any_number) return phrase("with any number of faults");
   if (faults == 0) return phrase("without injected faults");
   return plural(faults, "with up to {} fault", "with up to {} faults");
-}
-
-// The assumptions that would be easy to overlook are part of the verdict itself.
-Phrase holds_phrase(const VerifiedProperty& property) {
-  const Proof& proof = *property.proof;
-  Phrase text =
-      phrase("holds in every run {}", {extent_phrase(property.covered() != 0 ? proof.faults : 0)});
-  if (proof.until_us != never_us)
-    text = phrase("{}, during the first {}", {text, format_duration(proof.until_us)});
-  if (proof.has_one_workload) text = phrase("{}, for the requests of one seed", {text});
-  if (proof.assumes_exact_latencies) text = phrase("{}, if all latencies are exact", {text});
-  return text;
 }
 
 std::vector<Phrase> proof_details(const VerifiedProperty& property, const Proof& proof) {
@@ -95,6 +84,10 @@ Phrase stop_reason(VerifyReport::Stop stop) {
       return phrase("time limit reached");
     case VerifyReport::Stop::runs:
       return phrase("run limit reached");
+    case VerifyReport::Stop::nothing_new:
+      return phrase(
+          "stopped early, because no further proof was within reach and the random runs found "
+          "nothing new");
     case VerifyReport::Stop::cancelled:
       break;
   }
@@ -117,6 +110,34 @@ bool has_status(const VerifyReport& report, VerifiedStatus status) {
                      [&](const VerifiedProperty& one) { return one.status() == status; });
 }
 
+bool any_passes(const VerifyReport& report) {
+  return has_status(report, VerifiedStatus::holds) ||
+         has_status(report, VerifiedStatus::no_violation);
+}
+
+std::vector<CoverageLine> scenario_limitations(const Scenario& scenario,
+                                               const VerifyReport& report) {
+  std::vector<CoverageLine> lines;
+  if (any_passes(report) && report.verdict() != RunVerdict::undecided && report.is_fruitless &&
+      scenario.id.empty()) {
+    lines.push_back({phrase("Limitation"),
+                     phrase("no client operation succeeds in the scenario's own run, so the "
+                            "properties may hold only because nothing happens")});
+  }
+  if (any_passes(report) && is_shrunk_title(scenario.title)) {
+    lines.push_back({phrase("Limitation"),
+                     phrase("this scenario is a shrunk counterexample, which may lack requests; "
+                            "verify the original scenario too")});
+  }
+  const Setup setup = verified_setup(scenario.setup);
+  if (!setup.script.empty() && setup.script.back().at_us > setup.until_us) {
+    lines.push_back(
+        {phrase("Limitation"), phrase("the schedule's entries after \"until\" ({}) were ignored",
+                                      {format_duration(setup.until_us)})});
+  }
+  return lines;
+}
+
 Phrase precondition_phrase(Precondition precondition, const Phrase& place) {
   switch (precondition) {
     case Precondition::no_clock_read:
@@ -132,7 +153,10 @@ Phrase precondition_phrase(Precondition precondition, const Phrase& place) {
     case Precondition::only_states_read:
       return phrase("{} makes a property read more than the states of nodes", {place});
     case Precondition::stateless_service:
-      return phrase("{} defines a service that keeps state between its handlers", {place});
+      return phrase(
+          "{} defines a service that keeps state between its handlers, in a field, a timer or its "
+          "count of unique ids",
+          {place});
     case Precondition::built_in_part:
       return phrase("{} defines a part of its own", {place});
     case Precondition::plain_schedule:
@@ -180,26 +204,22 @@ const VerifiedProperty& shown_with(const VerifyReport& report, const VerifiedPro
   return *shown;
 }
 
-std::string shared_violation_text(const VerifiedProperty& property, const VerifiedProperty& shown) {
-  return "✗ " +
-         property_lines(property.name, property.kind, verdict_phrase(property).english(),
-                        property.sentence, property.counterexample->explanation.why.english()) +
-         "    The same run violates " + shown.name + ", where its steps are listed.\n";
+std::string title_of(const VerifiedProperty& property) {
+  return property.is_error_check() ? "the check for errors in the code" : property.name;
 }
 
-Phrase failing_workloads(const VerifyReport& report) {
-  std::vector<Phrase> names;
-  for (const TriedVariation* one : failed_variations(report, Consequence::workload))
-    names.push_back(one->what);
-  return joined(names, "; ");
+std::string violation_head(const char* mark, const VerifiedProperty& property,
+                           const Phrase& verdict) {
+  const std::string why = property.counterexample->explanation.why.english();
+  if (property.is_error_check()) return mark + ("The code throws an error\n    Why: " + why + "\n");
+  return mark +
+         property_lines(property.name, property.kind, verdict.english(), property.sentence, why);
 }
 
-std::string explained_violation_text(const char* mark, const VerifiedProperty& property,
-                                     const Phrase& verdict, const Phrase& advice = {}) {
+std::string steps_and_link_text(const VerifiedProperty& property, const Phrase& advice = {}) {
   const Counterexample& counterexample = *property.counterexample;
   const Explanation& explanation = counterexample.explanation;
-  std::string text = mark + property_lines(property.name, property.kind, verdict.english(),
-                                           property.sentence, explanation.why.english());
+  std::string text;
   for (const Phrase& line : {counterexample.workload, explanation.faults}) {
     if (!line.empty()) text += "    " + line.english() + "\n";
   }
@@ -213,6 +233,56 @@ std::string explained_violation_text(const char* mark, const VerifiedProperty& p
   }
   const FoundScenario& found = counterexample.found;
   return text + "    Link: " + (found.link.empty() ? "none: " + found.no_link : found.link) + "\n";
+}
+
+// The workloads that violate the property, with the run of the first one. Empty if there is none.
+std::string failing_workloads_text(const VerifyReport& report, const VerifiedProperty& property,
+                                   VerifyDetail detail) {
+  std::string text;
+  for (const TriedVariation* one : failed_variations(report, Consequence::workload)) {
+    if (one->violated->name != property.name) continue;
+    if (text.empty()) {
+      text = variation_text(*one);
+      continue;
+    }
+    text += "    It also fails with " + one->what.english() + ".\n";
+    if (detail.is_verbose) text += steps_and_link_text(*one->violated, variation_advice(*one));
+  }
+  if (text.empty() || !detail.is_verbose) return text;
+  return text + "    As written: " + verdict_phrase(property).english() + ". " +
+         joined(verdict_details(property), " ").english() + "\n";
+}
+
+// The verdicts of properties without a counterexample.
+std::string grouped_verdicts_text(const std::vector<const VerifiedProperty*>& properties,
+                                  VerifyDetail detail) {
+  struct Group {
+    std::string verdict;  // with its details
+    VerifiedStatus status;
+    std::vector<std::string> names;
+  };
+  std::vector<Group> groups;
+  for (const VerifiedProperty* property : properties) {
+    std::string verdict = verdict_phrase(*property).english();
+    const Phrase details = joined(verdict_details(*property), " ");
+    if (detail.is_verbose && !details.empty()) verdict += "\n    " + details.english();
+    auto group = std::find_if(groups.begin(), groups.end(),
+                              [&](const Group& one) { return one.verdict == verdict; });
+    if (group == groups.end())
+      group = groups.insert(group, {std::move(verdict), property->status(), {}});
+    group->names.push_back(property->name);
+  }
+  std::string own_lines;
+  std::string passes;
+  for (const Group& group : groups) {
+    const std::string line =
+        verdict_mark(group.status) + names_phrase(group.names).english() + ": " + group.verdict;
+    if (detail.is_verbose || group.status == VerifiedStatus::not_tested)
+      own_lines += line + "\n";
+    else
+      passes += (passes.empty() ? "" : "; ") + line;
+  }
+  return own_lines + (passes.empty() ? "" : passes + "\n");
 }
 
 Json proof_json(const VerifiedProperty& property) {
@@ -240,6 +310,7 @@ Json verified_json(const VerifiedProperty& property) {
   if (!property.counterexample) {
     json["runs"] = property.random_runs;
     json["single_fault_runs"] = property.single_fault_runs;
+    if (!property.awaited_timer.empty()) json["false_until"] = property.awaited_timer.english();
     json["struck"] = fault_names(property.struck);
     if (property.proof && property.status() != VerifiedStatus::not_tested)
       json["exhaustive"] = proof_json(property);
@@ -266,50 +337,15 @@ Json verified_json(const VerifiedProperty& property) {
 
 }  // namespace
 
-Phrase verify_headline(const VerifyReport& report) {
-  std::vector<std::string> failed;
-  std::vector<std::string> untested;
-  std::uint64_t expected = 0;
-  for (const VerifiedProperty& property : report.properties) {
-    if (property.fails()) failed.push_back(property.name);
-    if (property.status() == VerifiedStatus::not_tested) untested.push_back(property.name);
-    if (property.status() == VerifiedStatus::violated && !property.fails()) ++expected;
-  }
-  if (failed.size() == 1) return phrase("{} is violated", {supplied(failed.front())});
-  if (!failed.empty()) return phrase("{} properties are violated", {failed.size()});
-  if (untested.size() == 1)
-    return phrase("undecided: {} was not tested", {supplied(untested.front())});
-  if (!untested.empty())
-    return phrase("undecided: {} properties were not tested", {untested.size()});
-  if (report.properties.size() == 1 && report.properties.front().name == "no_fault" &&
-      expected == 0)
-    return phrase("no script error found, but no property of your own was verified");
-  if (const Phrase workloads = failing_workloads(report); !workloads.empty())
-    return phrase("holds as written, but fails with {}", {workloads});
-  if (expected == 0 && has_status(report, VerifiedStatus::no_violation))
-    return phrase("no violation found in the sampled runs");
-  if (expected == 0) return phrase("no violation found");
-  return plural(expected, "no unexpected violation found; {} property is violated, as expected",
-                "no unexpected violation found; {} properties are violated, as expected");
-}
-
-Phrase verify_summary(const VerifyReport& report) {
-  const auto is_own = [](const VerifiedProperty& one) { return one.name != "no_fault"; };
-  if (report.verdict() != RunVerdict::as_expected || has_status(report, VerifiedStatus::violated) ||
-      std::none_of(report.properties.begin(), report.properties.end(), is_own))
-    return {};
-  if (const Phrase workloads = failing_workloads(report); !workloads.empty())
-    return phrase("You are not done: the design holds as written, but fails with {}.", {workloads});
-  if (has_status(report, VerifiedStatus::no_violation))
-    return phrase("You are probably done: Verify found no violation, but it has no proof.");
-  const VerifiedProperty* weakest = nullptr;
-  for (const VerifiedProperty& property : report.properties) {
-    if (property.status() == VerifiedStatus::holds &&
-        (weakest == nullptr || property.proof->strength() < weakest->proof->strength()))
-      weakest = &property;
-  }
-  if (weakest == nullptr) return {};
-  return phrase("You are done: the design {}.", {holds_phrase(*weakest)});
+// The assumptions that would be easy to overlook are part of the verdict itself.
+Phrase proof_scope(const VerifiedProperty& property) {
+  const Proof& proof = *property.proof;
+  Phrase text = phrase("every run {}", {extent_phrase(property.covered() != 0 ? proof.faults : 0)});
+  if (proof.until_us != never_us)
+    text = phrase("{}, during the first {}", {text, format_duration(proof.until_us)});
+  if (proof.has_one_workload) text = phrase("{}, for the requests of one seed", {text});
+  if (proof.assumes_exact_latencies) text = phrase("{}, if all latencies are exact", {text});
+  return text;
 }
 
 Phrase verdict_phrase(const VerifiedProperty& property) {
@@ -317,7 +353,7 @@ Phrase verdict_phrase(const VerifiedProperty& property) {
     case VerifiedStatus::violated:
       return property.fails() ? phrase("violated") : phrase("violated, as expected");
     case VerifiedStatus::holds:
-      return holds_phrase(property);
+      return phrase("holds in {}", {proof_scope(property)});
     case VerifiedStatus::no_violation:
       return phrase("no violation in {} runs (sampled, not proved)",
                     {count_phrase(property.runs())});
@@ -377,9 +413,10 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
                              {fault_kinds_phrase(never_struck)}));
   }
   if (property.has_unconfirmed_path && property.kind == PropertyKind::finally) {
-    details.push_back(
-        phrase("A model checker found a violation that the simulator did not confirm. The property "
-               "may depend on timing or chance, or may keep alternating between true and false."));
+    details.push_back(phrase(
+        "A model checker could not rule out a loop in which it is false, but no simulated run "
+        "violated it. The property "
+        "may depend on timing or chance, or may keep alternating between true and false."));
   } else if (property.has_unconfirmed_path) {
     details.push_back(
         phrase("The property depends on timing: the untimed model checker violates it by moving "
@@ -400,8 +437,6 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
   }
   for (CoverageLine& line : variation_lines(report)) lines.push_back(std::move(line));
   lines.push_back({phrase("Fault model"), fault_model_phrase(scenario)});
-  const bool any_passes =
-      has_status(report, VerifiedStatus::holds) || has_status(report, VerifiedStatus::no_violation);
   const fuzz::Report& random = report.random;
   for (const Gap& gap : gaps_of(report)) lines.push_back(gap.line());
   for (std::size_t i = 0; i < report.withdrawals.size(); ++i) {
@@ -416,7 +451,7 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
         {phrase("Limitation"), phrase("the model checker has more states to explore, because {}",
                                       {joined(causes, "; ")})});
   }
-  if (any_passes && report.stop != VerifyReport::Stop::decided) {
+  if (any_passes(report) && report.stop != VerifyReport::Stop::decided) {
     if (report.reached_memory_limit)
       lines.push_back({phrase("Limitation"), phrase("a model checker reached the memory limit")});
     if (!report.unsupported.empty()) lines.push_back({phrase("Limitation"), report.unsupported});
@@ -424,23 +459,8 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
         (check::kinds_allowed_by(*scenario.fault_model) & check::disk_faults) != 0)
       lines.push_back({phrase("Note"), disk_fault_caveat()});
   }
-  if (any_passes && report.verdict() != RunVerdict::undecided && report.is_fruitless &&
-      scenario.id.empty()) {
-    lines.push_back({phrase("Limitation"),
-                     phrase("no client operation succeeds in the scenario's own run, so the "
-                            "properties may hold only because nothing happens")});
-  }
-  if (any_passes && is_shrunk_title(scenario.title)) {
-    lines.push_back({phrase("Limitation"),
-                     phrase("this scenario is a shrunk counterexample, which may lack requests; "
-                            "verify the original scenario too")});
-  }
-  const Setup setup = verified_setup(scenario.setup);
-  if (!setup.script.empty() && setup.script.back().at_us > setup.until_us) {
-    lines.push_back(
-        {phrase("Limitation"), phrase("the schedule's entries after \"until\" ({}) were ignored",
-                                      {format_duration(setup.until_us)})});
-  }
+  for (CoverageLine& line : scenario_limitations(scenario, report))
+    lines.push_back(std::move(line));
   if (random.runaway_runs > 0) {
     lines.push_back({phrase("Limitation"),
                      plural(random.runaway_runs, "{} run took too many steps and was cut off",
@@ -455,50 +475,49 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
   return lines;
 }
 
+std::vector<CoverageLine> verify_caveats(const Scenario& scenario, const VerifyReport& report) {
+  std::vector<CoverageLine> lines;
+  for (const Gap& gap : gaps_of(report)) {
+    if (gap.is_prominent) lines.push_back(gap.line());
+  }
+  for (CoverageLine& line : scenario_limitations(scenario, report))
+    lines.push_back(std::move(line));
+  return lines;
+}
+
 std::string violation_text(const VerifiedProperty& property) {
-  return explained_violation_text("✗ ", property, verdict_phrase(property));
+  return violation_head("✗ ", property, verdict_phrase(property)) + steps_and_link_text(property);
 }
 
 std::string variation_text(const TriedVariation& variation) {
-  return explained_violation_text(variation.consequence == Consequence::workload ? "! " : "· ",
-                                  *variation.violated, variation_verdict(variation),
-                                  variation_advice(variation));
+  return violation_head(variation.consequence == Consequence::workload ? "! " : "· ",
+                        *variation.violated, variation_verdict(variation)) +
+         steps_and_link_text(*variation.violated, variation_advice(variation));
 }
 
-std::string verified_properties_text(const VerifyReport& report, bool explains_assumptions) {
-  struct Group {
-    std::string verdict;  // with its details
-    const char* mark;
-    std::vector<std::string> names;
-  };
+std::string verified_properties_text(const VerifyReport& report, VerifyDetail detail) {
   std::string text;
-  for (const TriedVariation* one : failed_variations(report, Consequence::workload))
-    text += variation_text(*one) + "\n";
-  std::vector<Group> groups;
+  std::vector<const VerifiedProperty*> others;
   for (const VerifiedProperty& property : report.properties) {
     if (property.counterexample) {
       const VerifiedProperty& shown = shown_with(report, property);
-      const std::string violation =
-          &shown == &property ? violation_text(property) : shared_violation_text(property, shown);
-      text.insert(property.name == "no_fault" ? 0 : text.size(), violation + "\n");
-      continue;
+      const std::string violation = &shown == &property
+                                        ? violation_text(property)
+                                        : violation_head("✗ ", property, verdict_phrase(property)) +
+                                              "    The same run violates " + title_of(shown) +
+                                              ", where its steps are listed.\n";
+      text.insert(property.is_error_check() ? 0 : text.size(), "\n" + violation);
+    } else if (const std::string failures = failing_workloads_text(report, property, detail);
+               !failures.empty()) {
+      text += "\n" + failures;
+    } else if (!property.is_error_check()) {
+      others.push_back(&property);
     }
-    std::string verdict = verdict_phrase(property).english() + "\n";
-    if (const Phrase details = joined(verdict_details(property), " "); !details.empty())
-      verdict += "    " + details.english() + "\n";
-    auto group = std::find_if(groups.begin(), groups.end(),
-                              [&](const Group& one) { return one.verdict == verdict; });
-    if (group == groups.end())
-      group = groups.insert(group, {std::move(verdict), verdict_mark(property.status()), {}});
-    group->names.push_back(property.name);
   }
-  for (const Group& group : groups)
-    text += group.mark + names_phrase(group.names).english() + ": " + group.verdict;
-  if (!groups.empty()) text += "\n";
   for (const TriedVariation* one : failed_variations(report, Consequence::assumption)) {
-    if (explains_assumptions) text += variation_text(*one) + "\n";
+    if (detail.explains_assumptions) text += "\n" + variation_text(*one);
   }
-  return text;
+  return text + (text.empty() ? "" : "\n") + grouped_verdicts_text(others, detail);
 }
 
 std::string verify_markdown(const Scenario& scenario, const VerifyReport& report,
@@ -508,7 +527,8 @@ std::string verify_markdown(const Scenario& scenario, const VerifyReport& report
       "## " + escaped(scenario.title.empty() ? protocol_label(scenario.setup) : scenario.title) +
       ": " + escaped(verify_headline(report)) + "\n\n| Property | Verdict |\n|---|---|\n";
   for (const VerifiedProperty& property : report.properties) {
-    text += "| " + escaped(property.name) + " | " + escaped(verdict_phrase(property)) + ". " +
+    if (property.is_error_check() && !property.counterexample) continue;
+    text += "| " + escaped(title_of(property)) + " | " + escaped(verdict_phrase(property)) + ". " +
             escaped(joined(verdict_details(property), " ")) + " |\n";
   }
   text += "\n";
@@ -518,8 +538,8 @@ std::string verify_markdown(const Scenario& scenario, const VerifyReport& report
     const std::optional<Counterexample>& found = property.counterexample;
     if (!found) continue;
     if (const VerifiedProperty& shown = shown_with(report, property); &shown != &property) {
-      text += "\nThe run shown for " + escaped(shown.name) + " also violates " +
-              escaped(property.name) + ". " + escaped(found->explanation.why) + "\n";
+      text += "\nThe run shown for " + escaped(title_of(shown)) + " also violates " +
+              escaped(title_of(property)) + ". " + escaped(found->explanation.why) + "\n";
     } else {
       if (!found->workload.empty()) text += "\n" + escaped(found->workload) + "\n";
       text += "\n" + markdown_text(found->explanation, {}, found->found.link);
@@ -539,6 +559,8 @@ std::string verify_json(const Scenario& scenario, const VerifyRequest& request,
   Json json = report_start_json(scenario);
   json["as_expected"] = report.verdict(request) == RunVerdict::as_expected;
   json["verdict"] = enumerator_name_of(report.verdict(request));
+  json["outcome"] = enumerator_name_of(report.outcome());
+  json["headline"] = verify_headline(report).english();
   json["stop"] = enumerator_name_of(report.stop);
   json["seed"] = request.seed;
   json["fault_model"] = fault_model_phrase(scenario).english();

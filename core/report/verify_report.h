@@ -10,12 +10,8 @@
 
 namespace netsplit {
 
-// "no violation found", "x is violated"
-Phrase verify_headline(const VerifyReport& report);
-
-// One sentence for a beginner, which says whether any work remains. Empty unless all have passed.
-Phrase verify_summary(const VerifyReport& report);
-
+// "every run with up to 2 faults", with the proof's other bounds. Requires: the property holds.
+Phrase proof_scope(const VerifiedProperty& property);
 // "holds in every run with up to 2 faults"
 Phrase verdict_phrase(const VerifiedProperty& property);
 // What that verdict covers and what it leaves out, in sentences. May be empty.
@@ -24,13 +20,20 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property);
 // The lines that apply to all properties.
 std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const VerifyReport& report,
                                           std::int64_t elapsed_ms);
+// Those of these lines without which a pass could mislead.
+std::vector<CoverageLine> verify_caveats(const Scenario& scenario, const VerifyReport& report);
 
 // A violated property with its numbered steps and its share link.
 std::string violation_text(const VerifiedProperty& property);
 // The same for a variation. Requires: it has failed.
 std::string variation_text(const TriedVariation& variation);
-// All properties, and the variations that fail. Properties with the same verdict share a line.
-std::string verified_properties_text(const VerifyReport& report, bool explains_assumptions = false);
+
+struct VerifyDetail {
+  bool is_verbose = false;  // otherwise the properties that pass share one line
+  bool explains_assumptions = false;
+};
+// Each property once, with one mark. Properties with the same verdict share a line.
+std::string verified_properties_text(const VerifyReport& report, VerifyDetail detail);
 
 // One JSON document, described in docs/output-formats.md.
 std::string verify_json(const Scenario& scenario, const VerifyRequest& request,

@@ -39,7 +39,9 @@ Phrase weakness_of_sample(const Evidence& evidence) {
                   "it was not reached in {} random runs");
   }
   if (evidence.has_undecided_runs)
-    return phrase("some runs took too many steps to decide it, which may be a livelock");
+    return phrase(
+        "some runs took too many steps to decide it; look for a livelock, or shorten a long timer "
+        "that runs beside a fast loop");
   if (is_out_of_time && evidence.runs() < sampled_runs_min) {
     return plural(evidence.runs(),
                   "the time allowed only {} run; use fewer calls or nodes, or allow more time",
@@ -65,6 +67,11 @@ check::FaultSet possible_kinds(const check::FaultRules& rules) {
 bool Evidence::is_open() const {
   if (counterexample || !obstacle.empty()) return false;
   return kind == PropertyKind::sometimes ? runs() == 0 : !(proof && proof->is_complete());
+}
+
+bool Evidence::needs_single_faults() const {
+  return kind != PropertyKind::sometimes && is_open() && !is_too_costly &&
+         (!is_exhaustive(*this) || sampled() != 0);
 }
 
 EvidenceVerdict verdict_from(const Evidence& evidence) {

@@ -59,7 +59,7 @@ struct Proof {
 // The kinds of fault that a search may inject, or that the links cause at random.
 check::FaultSet possible_kinds(const check::FaultRules& rules);
 
-enum class VerifyStop : std::uint8_t { decided, time, runs, cancelled };
+enum class VerifyStop : std::uint8_t { decided, time, runs, cancelled, nothing_new };
 
 struct Evidence {
   PropertyKind kind{};
@@ -71,6 +71,7 @@ struct Evidence {
   check::FaultSet allowed = 0;
   check::FaultSet struck = 0;  // in those runs
   bool has_undecided_runs = false;
+  bool is_too_costly = false;  // so many runs were undecided that no further one judges it
   std::optional<Counterexample> counterexample;
   std::optional<Proof> proof;
   // What the two model checkers have explored within bounds that are too narrow for a verdict.
@@ -80,6 +81,8 @@ struct Evidence {
   bool has_unconfirmed_path = false;
   // The line at which Node.js runs the script differently, although without a violation.
   Phrase node_difference;
+  // A long timer until which the property was false in a run after its fault had ended.
+  Phrase awaited_timer;
   // Why the runs and the proof say nothing, such as an error or a property with nothing to check.
   Phrase obstacle;
   VerifyStop stop = VerifyStop::cancelled;
@@ -90,6 +93,8 @@ struct Evidence {
   check::FaultSet sampled() const { return allowed & struck & ~covered(); }
   // Whether a search can still change the verdict.
   bool is_open() const;
+  // Whether a pass would rest on simulated runs for some kind of fault.
+  bool needs_single_faults() const;
 };
 
 struct EvidenceVerdict {

@@ -50,6 +50,11 @@ constexpr std::uint64_t compiled_step_work = 1;
 constexpr std::uint64_t script_step_work = 5;
 // Even after a proof, this many runs show which handlers never run.
 constexpr std::uint64_t runs_min = 200;
+// The random runs have found something new if their abstract states have grown by a twentieth.
+constexpr std::uint64_t news_divisor = 20;
+constexpr std::uint64_t saturated_runs_min = 5'000;
+// Each such run takes many steps, and no further run can turn the verdict into a pass.
+constexpr std::uint64_t undecided_runs_max = 16;
 constexpr std::uint64_t checker_turn_work = 250;
 constexpr std::int64_t memory_shares = 3;  // the fuzzer and the two model checkers
 
@@ -161,6 +166,8 @@ class Verifier {
       exclude_decided();
       plan_node_stage();
     }
+    report_.stop = reason_to_stop();
+    finish_single_faults();
     conclude();
     return std::move(report_);
   }
@@ -177,6 +184,10 @@ class Verifier {
   };
 
   bool is_script() const { return scenario_.setup.code.text != nullptr; }
+  bool is_design() const {
+    const DesignInfo* design = random_->initial().protocol().design;
+    return design != nullptr && !design->parts.empty();
+  }
   void report_progress() const {
     if (on_progress_) on_progress_(report_);
   }
@@ -211,7 +222,9 @@ class Verifier {
 
   // The search that is behind its share, or nothing if the verification is over.
   std::optional<Turn> next_turn(const TimedChecks& timed, const UntimedChecks& untimed) {
+    if (may_finish() && control_.is_out_of_time()) return std::nullopt;
     set_weights(timed, untimed);
+    finds_nothing_new_ = finds_nothing_new_ || is_saturated(timed, untimed);
     const bool is_untimed_due =
         untimed.has_work() && (!timed.has_work() || untimed_.position < timed_.position);
     const bool running = is_running();
@@ -234,6 +247,44 @@ class Verifier {
         std::any_of(report_.properties.begin(), report_.properties.end(), has_several_faults);
     if (running || seeks_single_fault) return simulation;
     return std::nullopt;
+  }
+
+  bool may_finish() const { return request_.finishing_ms_max > 0 && control_.deadline_ms; }
+
+  // No further proof is within reach, and the random runs have long found no new state.
+  bool is_saturated(const TimedChecks& timed, const UntimedChecks& untimed) const {
+    const auto is_spent = [](const CheckSeries& checks) {
+      return !checks.has_work() || checks.is_hopeless();
+    };
+    return may_finish() && !(has_single_faults() && report_.lacks_single_faults()) &&
+           is_spent(timed) && is_spent(untimed) &&
+           report_.random.runs >= std::max(saturated_runs_min, 2 * runs_at_last_news_);
+  }
+
+  // Only the searches that have an end continue beyond the usual time.
+  void finish_single_faults() {
+    const auto is_wanted = [&] {
+      return report_.verdict() != RunVerdict::not_as_expected && !control_.should_stop() &&
+             !variations_->has_failed_workload();
+    };
+    if (!may_finish()) return;
+    const std::int64_t usual_ms = std::exchange(*control_.deadline_ms, request_.finishing_ms_max);
+    findings_.set_limits(control_);
+    variations_->begin_finishing();
+    if (is_wanted() && variation_plans_ < 2) variations_->plan(exercised(coverage()));
+    while (is_wanted()) {
+      if (variations_->has_work()) {
+        charge(varying_, variations_->advance() * step_work());
+      } else if (has_single_faults() && !report_.single_faults.is_truncated &&
+                 report_.lacks_single_faults()) {
+        take_single_fault_turn();
+      } else {
+        break;
+      }
+      exclude_decided();
+    }
+    if (control_.is_cancelled()) report_.stop = VerifyStop::cancelled;
+    control_.deadline_ms = std::max(usual_ms, control_.elapsed_ms());
   }
 
   // The single faults show which variations the design could depend on. The later searches may
@@ -278,7 +329,8 @@ class Verifier {
 
   void exclude_decided() {
     for (const VerifiedProperty& property : report_.properties) {
-      if (!property.counterexample && property.obstacle.empty()) continue;
+      if (!property.counterexample && property.obstacle.empty() && !property.is_too_costly)
+        continue;
       random_->exclude(property.name);
       if (!single_faults_) continue;
       single_faults_->exclude_from_outages(property.name);
@@ -302,8 +354,9 @@ class Verifier {
       property.random_runs = random.runs;
       property.single_fault_runs = single.runs;
       property.struck = (random.struck | single.struck) & property.allowed;
+      property.is_too_costly = random.undecided_runs + single.undecided_runs >= undecided_runs_max;
       property.has_undecided_runs =
-          random.is_undecided || single.is_undecided ||
+          random.undecided_runs + single.undecided_runs > 0 ||
           (property.kind != PropertyKind::always && report_.random.runaway_runs > 0);
     }
     if (!finding) return;
@@ -314,8 +367,7 @@ class Verifier {
 
   // Returns whether the run without faults violates a further property long after the scenario.
   bool follow_long_run() {
-    const DesignInfo* design = random_->initial().protocol().design;
-    if (design == nullptr || design->parts.empty() || random_->activity().goes_idle) return false;
+    if (!is_design() || random_->activity().goes_idle) return false;
     exclude_decided();
     std::optional<fuzz::LateViolation> late =
         fuzz::find_late_violation(random_->initial(), random_->judge(), control_);
@@ -333,6 +385,16 @@ class Verifier {
     return true;
   }
 
+  // A proof includes every random choice, but the faults of one run do not.
+  void add_other_choices() {
+    const auto needs_runs = [](const VerifiedProperty& one) { return one.needs_single_faults(); };
+    if (std::exchange(has_other_choices_, true) || has_violation() ||
+        std::none_of(report_.properties.begin(), report_.properties.end(), needs_runs))
+      return;
+    single_faults_->add_other_choices();
+    report_.single_faults = single_faults_->report();
+  }
+
   void take_single_fault_turn() {
     const bool has_lead = single_faults_lead();
     const fuzz::SingleFaultReport before = report_.single_faults;
@@ -340,6 +402,7 @@ class Verifier {
     record_runs(single_faults_->run_round(std::min(runs, single_fault_runs_left())),
                 Counterexample::Source::single_fault);
     report_.single_faults = single_faults_->report();
+    if (report_.single_faults.is_complete() && is_design()) add_other_choices();
     if (has_lead) lead_steps_ = report_.single_faults.steps;
     charge(simulation_, work_between(before, report_.single_faults));
   }
@@ -349,6 +412,10 @@ class Verifier {
     random_has_ended_ = !random_->run_round();
     const std::uint64_t work = work_between(report_.random, random_->report());
     report_.random = random_->report();
+    if (report_.random.states > known_states_ + known_states_ / news_divisor) {
+      known_states_ = report_.random.states;
+      runs_at_last_news_ = report_.random.runs;
+    }
     const bool has_finding = report_.random.finding.has_value();
     record_runs(std::exchange(report_.random.finding, std::nullopt),
                 Counterexample::Source::random_run);
@@ -382,7 +449,9 @@ class Verifier {
     return has_no_other_verdict || runs >= runs_min;
   }
 
-  bool is_running() const { return !random_has_ended_ && !is_decided() && !control_.should_stop(); }
+  bool is_running() const {
+    return !random_has_ended_ && !finds_nothing_new_ && !is_decided() && !control_.should_stop();
+  }
 
   // After the verdicts, the timed check briefly looks for counterexamples with fewer faults.
   bool may_simplify() {
@@ -437,12 +506,15 @@ class Verifier {
             fuzz::affordable_fault_us(random_->activity())};
   }
 
+  VerifyStop reason_to_stop() const {
+    return is_decided()                ? VerifyStop::decided
+           : control_.is_cancelled()   ? VerifyStop::cancelled
+           : finds_nothing_new_        ? VerifyStop::nothing_new
+           : control_.is_out_of_time() ? VerifyStop::time
+                                       : VerifyStop::runs;
+  }
+
   void conclude() {
-    using Stop = VerifyReport::Stop;
-    report_.stop = is_decided()                ? Stop::decided
-                   : control_.is_cancelled()   ? Stop::cancelled
-                   : control_.is_out_of_time() ? Stop::time
-                                               : Stop::runs;
     report_.single_faults = single_faults_->report();
     const Session& initial = random_->initial();
     const fuzz::ScriptCoverage coverage = this->coverage();
@@ -454,10 +526,15 @@ class Verifier {
         report_.not_reached.emplace_back(name);
     }
     const Exercised exercised = this->exercised(coverage);
+    report_.reads_clock = !coverage.wall_clock_readers.empty();
     report_.calls = tried_calls(exercised);
     variations_->conclude(exercised);
     for (VerifiedProperty& property : report_.properties) {
       property.stop = report_.stop;
+      if (const auto awaited = coverage.awaited_timers.find(property.place);
+          awaited != coverage.awaited_timers.end())
+        property.awaited_timer =
+            timer_phrase(initial, awaited->second.second, awaited->second.first);
       if (!property.obstacle.empty()) continue;
       if (has_handler_error()) {
         property.obstacle = phrase("a handler fails; fix that error first");
@@ -481,11 +558,15 @@ class Verifier {
   fuzz::Options options_;
   std::unique_ptr<fuzz::Search> random_;
   bool random_has_ended_ = false;
+  std::uint64_t known_states_ = 0;
+  std::uint64_t runs_at_last_news_ = 0;
+  bool finds_nothing_new_ = false;
   std::optional<fuzz::SingleFaultStage> single_faults_;
   std::optional<NodeStage> node_stage_;
   fuzz::CheckProbe timed_probe_;
   fuzz::CheckProbe untimed_probe_;
   std::uint64_t lead_steps_ = 0;
+  bool has_other_choices_ = false;
   Account simulation_;  // the single faults and the random runs
   std::optional<VariationStage> variations_;
   int variation_plans_ = 0;
@@ -510,24 +591,6 @@ Setup verified_setup(Setup setup) {
       setup.script.back().at_us > default_us)
     setup.until_us = std::min(setup.script.back().at_us + default_us, check::search_end_max_us / 8);
   return setup;
-}
-
-RunVerdict VerifyReport::verdict() const {
-  RunVerdict verdict = RunVerdict::as_expected;
-  for (const VerifiedProperty& property : properties) {
-    if (property.fails()) return RunVerdict::not_as_expected;
-    if (property.status() == VerifiedProperty::Status::not_tested) verdict = RunVerdict::undecided;
-  }
-  return verdict;
-}
-
-RunVerdict VerifyReport::verdict(const VerifyRequest& request) const {
-  const auto fails = [](const TriedVariation& one) {
-    return one.violated && one.consequence == Variation::Consequence::workload;
-  };
-  return request.is_robust && std::any_of(variations.begin(), variations.end(), fails)
-             ? RunVerdict::not_as_expected
-             : verdict();
 }
 
 Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyRequest& request,

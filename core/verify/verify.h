@@ -21,6 +21,10 @@
 
 namespace netsplit {
 
+inline constexpr std::int64_t usual_verify_ms = 10'000;
+inline constexpr std::int64_t usual_finishing_ms = 60'000;
+inline constexpr std::int64_t endless_finishing_ms = 1'000'000'000'000;
+
 struct VerifyRequest {
   std::vector<std::string> properties;  // empty for the claimed ones
   std::uint64_t seed = 1;
@@ -33,8 +37,12 @@ struct VerifyRequest {
   std::uint32_t forced_reductions = 0;  // for tests; see TimedReductions::forced
   Varied varied = Varied::unstated;
   bool is_robust = false;  // a failure with another workload counts like a violation
+  // If this is not 0, the time limit is only a guide. The search ends before it when nothing new
+  // turns up, and continues up to this time until every single fault and variation has been tried.
+  std::int64_t finishing_ms_max = 0;
+  bool must_finish = false;  // an unfinished verification counts as undecided
   FIELDS(properties, seed, runs_max, states_max, explains_every_message, file, forced_reductions,
-         varied, is_robust)
+         varied, is_robust, finishing_ms_max, must_finish)
 };
 
 struct VerifiedProperty : Evidence {
@@ -45,6 +53,8 @@ struct VerifiedProperty : Evidence {
   bool is_violation_expected = false;
 
   Status status() const { return verdict_from(*this).status; }
+  // Every script has this property, which is violated if a handler throws an error.
+  bool is_error_check() const { return name == "no_fault"; }
   bool fails() const { return counterexample && !is_violation_expected; }
 };
 
@@ -52,7 +62,8 @@ struct TriedVariation : Variation {
   enum class Status : std::uint8_t {
     failed,
     passed,      // in a sample of runs
-    irrelevant,  // no run can depend on it
+    forecast,    // no run failed, but the runs have skipped their polling
+    irrelevant,  // no run has a deadline that a call could meet
     throws,      // so it does not apply
     not_tried,   // or in too few runs
     fixed,       // by the scenario, or by a part
@@ -62,7 +73,18 @@ struct TriedVariation : Variation {
   std::uint64_t case_count = 0;  // of those that have passed without faults
   std::uint64_t runs = 0;        // with faults
   bool has_all_faults = false;   // the single faults of one case have passed
+  bool is_pending = false;       // more time would give it enough runs
   std::int64_t found_ms = 0;     // 0 without a time limit
+};
+
+// The answer to "am I done?". The first case that applies is the outcome.
+enum class VerifyOutcome : std::uint8_t {
+  broken,
+  not_tested,
+  only_as_written,  // another workload violates a property
+  unfinished,       // single faults that no proof covers, or variations, are untried
+  sampled,
+  proved,
 };
 
 struct VerifyReport {
@@ -92,8 +114,10 @@ struct VerifyReport {
 
   bool may_have_proofs() const { return withdrawals.size() < 2; }
   RunVerdict verdict() const;
-  // The same, except that a robust request also fails with another workload.
+  // The same, unless the request is robust or must finish.
   RunVerdict verdict(const VerifyRequest& request) const;
+  bool lacks_single_faults() const;
+  VerifyOutcome outcome() const;
 };
 
 // Called often on the calling thread. Only the counts and the violations are filled in.

@@ -21,6 +21,7 @@ class VerifyFindings {
   // The findings of a variation, with the same limits. Its arguments must outlive the result.
   VerifyFindings for_variation(const Scenario& varied, VerifyReport& report) const;
 
+  void set_limits(const SearchControl& control) { control_ = control.with_grace_period(); }
   const Scenario& scenario() const { return scenario_; }
   std::vector<VerifiedProperty>& properties() { return report_.properties; }
   VerifiedProperty* find(std::string_view name);

@@ -1,6 +1,7 @@
 #include "core/verify/verify_gaps.h"
 
 #include <algorithm>
+#include <iterator>
 #include <string_view>
 #include <utility>
 
@@ -129,6 +130,34 @@ bool has_exact_latencies(const Setup& setup, const check::FaultRules& rules) {
   const bool has_links = setup.nodes.size() > 1 || setup.nodes.front().count > 1;
   return has_links && (possible_kinds(rules) & set_of(FaultKind::reorder)) == 0 &&
          is_fixed(setup.network) && std::all_of(setup.links.begin(), setup.links.end(), is_fixed);
+}
+
+Phrase timer_phrase(const Session& run, NodeId node, Time length_us) {
+  const DesignInfo* design = run.protocol().design;
+  const std::vector<Phrase> words{format_duration(length_us), run.node_name(node)};
+  // A service's timer may just as well be a sleep, or the interval of a task.
+  return design != nullptr && design->part_of(run.node_role(node)) != nullptr
+             ? phrase("the {} expiry in {}", words)
+             : phrase("the {} timer in {}", words);
+}
+
+std::vector<LongTimer> long_timers(const Exercised& exercised, Time length_min_us) {
+  constexpr int timers_per_node_max = 4;  // an exponential backoff sets ever longer ones
+  const auto& all_us = exercised.coverage.longest_timers_us;
+  std::vector<LongTimer> timers;
+  std::map<NodeId, int> counts;
+  for (auto entry = all_us.begin(); entry != all_us.end(); ++entry) {
+    const NodeId node = entry->first.first;
+    const Time length_us = entry->second;
+    const bool is_longest =
+        std::next(entry) == all_us.end() || std::next(entry)->first.first != node;
+    if (length_us >= length_min_us && (++counts[node] < timers_per_node_max || is_longest))
+      timers.push_back({node, length_us, timer_phrase(exercised.initial, node, length_us)});
+  }
+  std::stable_sort(timers.begin(), timers.end(), [](const LongTimer& a, const LongTimer& b) {
+    return a.length_us < b.length_us;
+  });
+  return timers;
 }
 
 Phrase line_phrase(const Setup& setup, std::int64_t offset) {

@@ -31,6 +31,17 @@ struct Exercised {
   Time affordable_fault_us = 0;  // the same without the model
 };
 
+struct LongTimer {
+  NodeId node;
+  Time length_us = 0;
+  Phrase name;
+};
+
+// "the 5min expiry in cache" for a part, and "the 5min timer in shop" for a service.
+Phrase timer_phrase(const Session& run, NodeId node, Time length_us);
+// The timers of at least this length that any run has set, from the shortest on.
+std::vector<LongTimer> long_timers(const Exercised& exercised, Time length_min_us);
+
 // "line 5", or "shop.js:5" in an imported file. Requires: the setup has a script, or `offset` is 0.
 Phrase line_phrase(const Setup& setup, std::int64_t offset);
 

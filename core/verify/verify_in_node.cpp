@@ -73,6 +73,7 @@ Result<VerifyReport> NodeStage::verify_again(std::vector<std::string> properties
   VerifyRequest again = request_;
   again.properties = std::move(properties);
   again.varied = Varied::nothing;
+  again.finishing_ms_max = 0;
   if (own_run_.causes.empty() && again.runs_max != UINT64_MAX)
     again.runs_max =
         std::min(again.runs_max, std::max(node_runs_min, again.runs_max / node_share_divisor));

@@ -11,8 +11,8 @@ incident() {
     expect 1 verify "$1.js" --set "fix=$fix" --property "$2" --runs 1500
     prints "✗ $2 ("
   done
-  expect 0 verify "$1.js" --set "fix=$4" --property "$2" --runs "${6:-1500}" --strict
-  prints " $2: $5"
+  expect 0 verify "$1.js" --set "fix=$4" --property "$2" --runs "${6:-1500}" --strict --verbose
+  prints ": $5"
 }
 covered='holds in every run with up to'
 proved='holds in every run with any number of faults'

@@ -7,7 +7,7 @@ cd "$work" || exit 1
 
 omits() { ! grep -qF -e "$1" out || fail "expected not to print: $1"; }
 # verifies STATUS FILE [OPTION…]
-verifies() { expect "$1" verify "$2" --runs 200 "${@:3}"; }
+verifies() { expect "$1" verify "$2" --runs 200 --verbose "${@:3}"; }
 # after_edit STATUS FILE SED_SCRIPT [OPTION…]
 after_edit() {
   sed "$3" "$2" >edited.js
@@ -53,7 +53,7 @@ prints "timer helper"
 
 # Errors.
 verifies 1 hidden-error.js --property once
-prints "✗ no_fault"
+prints "✗ The code throws an error"
 prints "once: not tested"
 verifies 3 not-a-number.js
 prints "is NaN"
@@ -69,7 +69,7 @@ after_edit 1 unused-helper.js 's/once() { \(.*\); }/once(world) { return \1(worl
 expect 0 verify fixed-latency.js --runs 1500
 prints ", if all latencies are exact"
 after_edit 1 fixed-latency.js 's/loss: true/reorder: true/'
-expect 0 verify random-workload.js --runs 300
+expect 0 verify random-workload.js --runs 300 --verbose
 prints "for the requests of one seed"
 prints "run limit reached"
 verifies 0 delay-bound.js
@@ -108,7 +108,7 @@ verifies 0 outbox-fixed.js --json --threads 3
 cmp -s out one.json || fail "the report does not depend on the threads"
 verifies 3 dead-handler.js --json
 json_has 'report.calls[0].response_lost && report.calls[0].took_effect_late === null && !report.calls[1].ran'
-expect 0 verify outbox-fixed.js --runs 4
+expect 0 verify outbox-fixed.js --runs 4 --verbose
 prints "~ "
 omits "✓"
 prints "single faults; use fewer calls"

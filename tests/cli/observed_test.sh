@@ -10,7 +10,7 @@ has_no_warning() { ! grep -q warning err || fail "$1 draws no warning"; }
 edited() {
   sed "$3" "$2" >edited.js
   ! cmp -s "$2" edited.js || fail "the edit $3 changes $2"
-  expect "$1" verify edited.js --runs "${4:-100}"
+  expect "$1" verify edited.js --runs "${4:-100}" --verbose
 }
 
 # Each of these fails in Node.js, and the verdict names the line.

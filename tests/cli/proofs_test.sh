@@ -25,9 +25,9 @@ expect 1 verify rare-livelock.js --runs 100
 prints "A job is stuck."
 # The simulator cannot confirm a property that keeps alternating, but that loop prevents a proof.
 sed 's/await ctx.sleep("1s")/for (const done of [true, false]) await db.update("jobs", 1, { done })/' rare-livelock.js >alternating.js
-expect 0 verify alternating.js --runs 100
+expect 0 verify alternating.js --runs 100 --verbose
 prints "~ done"
-prints "a violation that the simulator did not confirm"
+prints "could not rule out a loop"
 
 # A statement that waits for a lock refers to the transaction that blocks it.
 expect 1 verify lock-waiters.js --runs 300
@@ -37,7 +37,7 @@ prints "✓ last_wins"
 
 # A proof for some kinds of fault is no proof for one fault, on any number of threads.
 for threads in 1 2; do
-  expect 0 verify outbox-fixed.js --runs 10 --threads $threads
+  expect 0 verify outbox-fixed.js --runs 10 --verbose --threads $threads
   prints "Proved only for"
   prints "Nothing is proved for pause"
   ! grep -q '^✓' out || fail "a partial proof has no tick"

@@ -10,7 +10,7 @@ omits() { ! grep -qF -e "$1" out || fail "expected not to print: $1"; }
 edited() {
   sed "$3" "$2" >edited.js
   ! cmp -s "$2" edited.js || fail "the edit $3 changes $2"
-  expect "$1" verify edited.js --runs "${runs:-200}" "${@:4}"
+  expect "$1" verify edited.js --runs "${runs:-200}" --verbose "${@:4}"
 }
 # The link in the report opens a run that violates the property, as that run expects.
 replays() {
@@ -58,8 +58,7 @@ runs=30 edited 0 trial-end.js 's/3 \* DAY/30 * DAY/; s/chargedOnce: .*/paid({ pa
 # Another workload is amber, unless the user asks for a robust design.
 for design in one-buyer buyer-and-viewer; do
   expect 0 verify $design.js --runs 200 --out unwanted.json
-  prints "Result: holds as written, but fails with a second call"
-  prints "covers every start time"
+  prints "Not done: correct only as written, because stock fails with a second call"
   [ ! -s unwanted.json ] || fail "--out writes only what makes the command fail"
   replays stock
 done
@@ -75,15 +74,15 @@ prints "Also passed    a second call"
 edited 0 one-buyer.js 's/Buy(ctx)/Buy(ctx, from, { n })/; s/tx.get("stock", 1)/tx.get("stock", n)/' --robust
 prints "the script throws with a second call"
 expect 0 verify patient-caller.js --runs 600
-prints "Result: holds as written, but fails with a caller that waits longer"
+prints "because no_lost_like fails with a caller that waits longer"
 replays no_lost_like
 runs=600 edited 0 patient-caller.js 's/Like({ user: n })/Like({ user: n }, { timeout: "3s" })/' --robust
 omits "a caller that waits longer"
 
 # An assumption gets one line, and its run on request.
-expect 0 verify login-limit-fixed.js --runs 400 --robust
+expect 0 verify login-limit-fixed.js --runs 400 --robust --verbose
 prints "Relies on      no fault outlasts the 5min expiry in redis; otherwise limited is violated"
-prints "no call comes after an expiry; otherwise limited is violated"
+prints "no call comes after the 5min expiry in redis; otherwise limited is violated"
 omits "Why:"
 expect 0 verify login-limit-fixed.js --runs 400 --assumptions
 prints "· limited (safety): holds only if no fault outlasts"
@@ -93,7 +92,7 @@ omits "outlasts"
 expect 0 verify server-error.js --runs 600 --assumptions
 prints "never returns a server error"
 prints "The option pay.errors is true."
-expect 0 verify clock-skew.js --runs 600
+expect 0 verify clock-skew.js --runs 600 --verbose
 prints "Relies on      the clocks agree"
 
 # A scenario file can change a default, but only one that exists.

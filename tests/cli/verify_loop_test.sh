@@ -43,18 +43,19 @@ prints "The same run violates charged_once, where its steps are listed."
 
 expect 1 verify designs --runs 60 --junit all.xml --markdown all.md --out found --regression
 notes "pay.js: skipped"
-prints "✓ designs/safe.js"
+prints "? designs/safe.js  Not finished"
 prints "✗ designs/shop.js"
 prints "Result: 1 of 2 scenarios failed"
 count 2 "<testsuite " all.xml
 count 2 "<failure " all.xml
-count 1 "| designs/shop.js | 2 properties are violated |" all.md
+count 1 "| designs/shop.js | Broken: 2 properties are violated |" all.md
 [ "$(ls found)" = shop.counterexample.json ] || fail "expected one counterexample"
 expect 1 run found
 expect 0 verify designs/safe.js found ./designs/safe.js --runs 60
 notes "skipped, because it is a saved counterexample"
 prints "Result: no unexpected violation found in 1 scenario"
-expect 0 verify designs/safe.js lock-fenced --runs 2
+expect 0 verify designs/safe.js lock-fenced --runs 2000
+prints "✓ designs/safe.js"
 prints "~ lock-fenced"
 echo "export const scenario = {" >broken.js
 expect 2 verify broken.js designs/shop.js --runs 60 --json
@@ -75,7 +76,7 @@ export class Poller { n = 0; start(ctx) { ctx.every("1s", () => { this.n += 1; }
 export const scenario = design({ poller: Poller });
 export const eventually = { polls: { holds: ({ parts }) => parts.poller.n > 0 } };
 END
-expect 0 verify live.js --runs 20
+expect 0 verify live.js --runs 20 --verbose
 prints "random runs decided it"
 expect 2 verify designs --out bug.json
 notes "expected an existing folder"
@@ -132,7 +133,7 @@ count 1 "not verified" watch.md
 pay "idempotencyKey: 1"
 awaits 4 "Waiting for the next save" out
 prints "now passes. That is only one run"
-count 1 "Result: no violation found"
+count 1 "✓ charged_once"
 count 0 "<failure " watch.xml
 kill "$watcher"
 wait "$watcher"
@@ -149,7 +150,7 @@ awaits 1 "after save 1" out
 prints "The search was stopped, because a file was saved again."
 kill "$watcher"
 wait "$watcher"
-count 0 "Result:"
+count 0 "Details  "
 [ ! -e watch.xml.part ] || fail "a temporary file was left behind"
 
 exit "$((failures > 0))"

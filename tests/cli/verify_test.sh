@@ -12,7 +12,7 @@ violates() {
   expect 0 run found.json --quiet
   prints "violation reproduced"
 }
-passes() { expect 0 verify "$1" --runs 500; }
+passes() { expect 0 verify "$1" --runs 500 --verbose; }
 
 violates retry-never-faulted.js never_gives_up
 violates call-hides-livelock.js answered

@@ -73,6 +73,17 @@ bool violates(Setup setup) {
   return run->properties().front().standing == PropertyStatus::violated;
 }
 
+// Whether the last call violates the property at some start time within three seconds of `at_us`.
+bool races_around(const Scenario& design, Time at_us, Time call_length_us = 0) {
+  for (Time start_us = at_us - seconds(3); start_us < at_us + seconds(3); start_us += grid_us) {
+    Setup setup = design.setup;
+    setup.script.back().at_us = start_us + 1;
+    setup.until_us = at_us + call_length_us + seconds(10);
+    if (violates(setup)) return true;
+  }
+  return false;
+}
+
 VerifyReport verified(const Scenario& scenario) {
   VerifyRequest request;
   request.runs_max = 20;
@@ -106,13 +117,7 @@ TEST_CASE(
     const std::string source = counter_design(handler, task, "calls: 1,");
     INFO(source);
     const Scenario design = parsed(source);
-    bool has_race = false;
-    for (Time at_us = period_us - seconds(3); at_us < period_us + seconds(3); at_us += grid_us) {
-      Setup setup = design.setup;
-      setup.script.front().at_us = at_us + 1;
-      setup.until_us = period_us + seconds(10);
-      has_race = has_race || violates(setup);
-    }
+    const bool has_race = races_around(design, period_us);
     races += has_race ? 1 : 0;
     const VerifyReport report = verified(design);
     REQUIRE(report.properties.front().fails() == has_race);
@@ -145,6 +150,57 @@ TEST_CASE("variations: a second call fails if and only if it does so at some dis
     const VerifiedProperty* failure = failure_with(report, Variation::Kind::second_call);
     REQUIRE((failure != nullptr) == has_race);
     if (has_race) check_reopens(*failure);
+  }
+  CHECK((races > 0 && races < design_count()));
+}
+
+TEST_CASE(
+    "variations: a call races with another call's timer if and only if some distance has it") {
+  std::uint64_t races = 0;
+  for (std::uint64_t seed = 1; seed <= design_count(); ++seed) {
+    Rng rng(seed, 3, 0);
+    const Time timer_us = seconds(5 + rng.below(20'000));
+    const std::string handler = increment(rng, rng.below(3) != 0);
+    const std::string arm = "async Arm(ctx) { const { cache } = ctx.parts;" + padding(rng) +
+                            "setTimeout(async () => {" + increment(rng, rng.below(2) == 0) + "}, " +
+                            std::to_string(timer_us / 1'000) + "); }";
+    const std::string source =
+        counter_design(handler, arm, "calls: 1,",
+                       "owner: Client.with({ calls: 1, call: ({ app }) => app.Arm({}) }),");
+    INFO(source);
+    const Scenario design = parsed(source);
+    const bool has_race = races_around(design, timer_us);
+    races += has_race ? 1 : 0;
+    const VerifyReport report = verified(design);
+    CHECK(report.verdict() == RunVerdict::as_expected);
+    const VerifiedProperty* failure = failure_with(report, Variation::Kind::spacing);
+    REQUIRE((failure != nullptr) == has_race);
+    if (has_race) check_reopens(*failure);
+  }
+  CHECK((races > 0 && races < design_count()));
+}
+
+TEST_CASE("variations: a path that only a task opens races if and only if some start time has it") {
+  std::uint64_t races = 0;
+  for (std::uint64_t seed = 1; seed <= design_count(); ++seed) {
+    Rng rng(seed, 4, 0);
+    const Time period_us = seconds(600 + rng.below(4'000));
+    const Time task_us = seconds(100 + rng.below(200));
+    const Time detour_us = seconds(5 + rng.below(80));
+    const std::string handler = "if (!this.busy) return; await ctx.sleep('" +
+                                format_duration(detour_us) + "');" +
+                                increment(rng, rng.below(3) != 0);
+    const std::string task = "busy = false; start(ctx) { ctx.every('" + format_duration(period_us) +
+                             "', async () => { const { cache } = ctx.parts; this.busy = true;"
+                             "await ctx.sleep('" +
+                             format_duration(task_us) + "');" + increment(rng, rng.below(2) == 0) +
+                             "this.busy = false; }); }";
+    const std::string source = counter_design(handler, task, "calls: 1, attempts: 1,");
+    INFO(source);
+    const Scenario design = parsed(source);
+    const bool has_race = races_around(design, period_us + task_us - detour_us, detour_us);
+    races += has_race ? 1 : 0;
+    REQUIRE(verified(design).properties.front().fails() == has_race);
   }
   CHECK((races > 0 && races < design_count()));
 }

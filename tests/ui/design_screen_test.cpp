@@ -108,7 +108,7 @@ TEST_CASE("design: Verify opens the finding, which stays through edits until the
   designer.clicks("check");
   CHECK(designer.design("shows") == "verdict");
   CHECK(designer.design("verdict") == "current");
-  CHECK(designer.draws("You are done"));
+  CHECK(designer.draws("Done: proved"));
   CHECK_FALSE(designer.draws("What was tried"));
   designer.clicks("design:details");
   CHECK(designer.draws("What was tried"));
@@ -147,17 +147,17 @@ TEST_CASE("design: a variation's run opens like a finding, and does not put the 
   designer.types(one_key);
   designer.clicks("check");
   CHECK(designer.design("shows") == "verdict");
-  CHECK(designer.draws("You are not done"));
+  CHECK(designer.draws("Not done"));
   designer.clicks("check.open.3");
   CHECK(designer.seen()["sequence"]["property"] == "confirmed_orders_are_charged");
   CHECK(designer.draws("There is a further call"));
   designer.clicks("design:verdict");
-  CHECK(designer.draws("You are not done"));
+  CHECK(designer.draws("Not done"));
 
   designer.types(replaced(one_key, "Client.with({", "Client.with({ calls: 1,"));
   CHECK(designer.design("replay") == "no_longer_applies");
   designer.clicks("check");
-  CHECK(designer.draws("You are done"));
+  CHECK(designer.draws("Done: proved"));
 }
 
 TEST_CASE("design: a finding marks the service's racing read, and not the client's call") {
@@ -233,7 +233,7 @@ export const always = {
   positive({ parts }) { if (parts.clock.last < 0) return "The time is negative."; },
 };)");
   designer.clicks("check");
-  CHECK(designer.draws("it has no proof"));
+  CHECK(designer.draws("without a proof"));
   CHECK_FALSE(designer.draws("The design has one client"));
   designer.clicks("design:longer");
   designer.clicks("design:details");
@@ -286,11 +286,11 @@ TEST_CASE("design: a pass is green only with a property, and after every single 
   JobResult result;
   result.kind = JobKind::verify;
   result.standing = PropertyStatus::holds;
-  result.findings.emplace_back().name = supplied("no_fault");
+  result.outcome = VerifyOutcome::not_tested;
   CHECK(verdict_sign(result, false).ink == palette().orange);
-  result.findings.emplace_back().name = supplied("charged_at_most_once");
+  result.outcome = VerifyOutcome::sampled;
   CHECK(verdict_sign(result, false).ink == palette().green);
-  result.untried_faults = 1;
+  result.outcome = VerifyOutcome::unfinished;
   CHECK(verdict_sign(result, false).ink == palette().orange);
 }
 

@@ -64,7 +64,7 @@ for (const [device, viewport] of [['laptop', { width: 1366, height: 768 }], ['ph
     assert.notEqual((await replay_is(at, 'now_passes')).design.verdict, 'current');
     await at.press('check');
     await at.shows(({ design }) => design.shows === 'verdict' && design.verdict === 'current', 'the verdict appears');
-    await verify_ends_with(at, /no violation found/);
+    await verify_ends_with(at, /^Done/);
     await at.control('design:comparison');
   }, { ...options, viewport });
 }
@@ -76,7 +76,7 @@ for (const [id, { wrong: [tempting], right }] of Object.entries(exercise_fixes))
     await at.press('guide.next');
     const source = await at.until(() => text(at), 'the editor opens');
     assert.doesNotMatch(source, /parameters|idempotencyKey|transaction/);
-    for (const [body, headline] of [[tempting, /violated/], [right, /no violation found/]]) {
+    for (const [body, headline] of [[tempting, /violated/], [right, /^Done/]]) {
       const { link } = await at.mirror();
       await at.replace_code(with_handler(source, body));
       await at.shows((state) => state.link !== link && state.design.verdict !== 'current', 'the edit is applied');

@@ -286,7 +286,6 @@ std::string_view why_outdated(const Workspace& workspace, JobKind kind) {
 
 // A headline may begin with a property's name, such as "no_stale_write".
 std::string headline_text(const Phrase& headline) {
-  if (headline.english() == "no_fault is violated") return std::string(t("The code has an error"));
   std::string text = capitalized(translated(headline));
   std::replace(text.begin(), text.end(), '_', ' ');
   return text;
@@ -327,10 +326,9 @@ VerdictSign verdict_sign(const JobResult& result, bool is_outdated) {
                                       [](const JobFinding& one) { return one.is_sampled; });
   const VerdictSign sign = verdict_sign(result.standing, expected, is_sampled, is_outdated);
   // A pass is not green before every single fault was tried, nor if the code states no property.
-  const bool has_no_property = result.kind == JobKind::verify && result.findings.size() == 1 &&
-                               result.findings.front().name.english() == "no_fault";
-  if (sign.ink == palette().green && (result.untried_faults > 0 || has_no_property))
-    return {has_no_property ? Icon::question : Icon::tilde, palette().orange};
+  if (sign.ink != palette().green || result.kind != JobKind::verify) return sign;
+  if (result.outcome == VerifyOutcome::not_tested) return {Icon::question, palette().orange};
+  if (result.outcome == VerifyOutcome::unfinished) return {Icon::tilde, palette().orange};
   return sign;
 }
 

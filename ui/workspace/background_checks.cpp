@@ -170,8 +170,10 @@ void start_check(Workspace& workspace, JobKind kind) {
   begin(workspace, request_for(workspace, kind));
 }
 
-void start_verification(Workspace& workspace, std::int64_t time_ms_max) {
+void start_verification(Workspace& workspace, std::int64_t time_ms_max,
+                        std::int64_t finishing_ms_max) {
   JobRequest request = request_for(workspace, JobKind::verify);
+  request.verify.finishing_ms_max = finishing_ms_max;
   request.time_ms_max = time_ms_max;
   begin(workspace, std::move(request));
 }

@@ -46,7 +46,7 @@ struct Checker {
   bool timed = false;
   CheckRequest untimed_check;
   CheckRequest timed_check;
-  std::int64_t verify_ms_max = 10'000;
+  std::int64_t verify_ms_max = usual_verify_ms;
   std::int64_t time_ms_max = 60'000;
   std::uint64_t seeds = 10'000;
   check::FaultSet kinds = check::all_faults;
@@ -79,7 +79,9 @@ void toggle_verify(Workspace& workspace);
 
 // Starts nothing while the editor's text has an error, because the run has the previous code.
 void start_check(Workspace& workspace, JobKind kind);
-void start_verification(Workspace& workspace, std::int64_t time_ms_max);
+// See VerifyRequest for `finishing_ms_max`.
+void start_verification(Workspace& workspace, std::int64_t time_ms_max,
+                        std::int64_t finishing_ms_max = 0);
 // Model-checks the small setup of the open scenario's protocol.
 void start_small_check(Workspace& workspace);
 void cancel_check(Workspace& workspace, JobKind kind);

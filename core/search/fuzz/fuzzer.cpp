@@ -398,7 +398,7 @@ void Fuzzer::list_gaps() {
   report_.not_reached.clear();
   report_.undecided.clear();
   for (const check::SweptProperty& property : judge_.judged()) {
-    if (tally_.properties[property.place].is_undecided)
+    if (tally_.properties[property.place].undecided_runs > 0)
       report_.undecided.emplace_back(property.name);
   }
   for (std::size_t i = 0; i < tally_.properties.size(); ++i) {

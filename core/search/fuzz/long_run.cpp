@@ -31,14 +31,25 @@ RunJudge judge_without_budgets(const RunJudge& judge) {
 }
 
 // Liveness is evaluated at the end of a run, so this ends a copy.
-std::optional<Finding> finding_so_far(const Session& run, const RunJudge& judge,
-                                      const SearchControl& control) {
+JudgedRun judged_so_far(const Session& run, const RunJudge& judge, const SearchControl& control) {
   JudgedRun result;
-  if (judge.must_end(run, result)) return std::move(result.finding);
+  if (judge.must_end(run, result)) return result;
   const std::unique_ptr<Session> ended = run.clone();
   ended->set_until(run.now_us());
   if (finish_run(*ended, control)) judge.finish(*ended, result);
-  return std::move(result.finding);
+  return result;
+}
+
+std::optional<Finding> finding_so_far(const Session& run, const RunJudge& judge,
+                                      const SearchControl& control) {
+  return judged_so_far(run, judge, control).finding;
+}
+
+// Each further attempt to decide such a property would take as many steps.
+void exclude_undecided(const Session& run, const JudgedRun& judged, RunJudge& judge) {
+  for (std::size_t i = 0; i < judged.results.size(); ++i) {
+    if (judged.results[i] == JudgedRun::Result::undecided) judge.exclude(run.properties()[i].name);
+  }
 }
 
 // A skip postpones the loops, so it would expire a timer that a loop is going to renew. It is safe
@@ -64,7 +75,7 @@ std::optional<LateViolation> find_late_violation(const Session& initial, const R
   Setup endless = initial.setup();
   if (std::any_of(endless.script.begin(), endless.script.end(), is_switch)) return std::nullopt;
   endless.until_us = check::search_end_max_us;
-  const RunJudge late_judge = judge_without_budgets(judge);
+  RunJudge late_judge = judge_without_budgets(judge);
   SearchControl share = control;
   if (control.deadline_ms) {
     share.deadline_ms = std::min(
@@ -81,8 +92,9 @@ std::optional<LateViolation> find_late_violation(const Session& initial, const R
     continues = run->steps() < late_search_steps && step(share);
     if (continues && run->steps() % steps_per_judgement != 0) continue;
     if (run->now_us() <= initial.setup().until_us) continue;  // the searches cover this time
-    if (std::optional<Finding> found = finding_so_far(*run, late_judge, control))
-      return LateViolation{std::move(*found), false};
+    JudgedRun so_far = judged_so_far(*run, late_judge, control);
+    if (so_far.finding) return LateViolation{std::move(*so_far.finding), false};
+    exclude_undecided(*run, so_far, late_judge);
   }
   if (run->now_us() <= initial.setup().until_us || result.finding) return std::nullopt;
 

@@ -22,7 +22,7 @@ check::FaultModel model_without_limits() {
 void RunTally::add(const JudgedRun& run) {
   NETSPLIT_ASSERT(run.finished && run.results.size() == properties.size());
   for (std::size_t i = 0; i < properties.size(); ++i) {
-    if (run.results[i] == JudgedRun::Result::undecided) properties[i].is_undecided = true;
+    if (run.results[i] == JudgedRun::Result::undecided) ++properties[i].undecided_runs;
     if (run.results[i] != JudgedRun::Result::satisfied) continue;
     ++properties[i].runs;
     properties[i].struck |= run.struck;

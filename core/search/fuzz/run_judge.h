@@ -35,9 +35,9 @@ struct JudgedRun {
 
 struct RunTally {
   struct Property {
-    std::uint64_t runs = 0;      // that satisfied it inside its fault model
-    check::FaultSet struck = 0;  // in those runs
-    bool is_undecided = false;   // a limit kept some run from deciding it
+    std::uint64_t runs = 0;            // that satisfied it inside its fault model
+    check::FaultSet struck = 0;        // in those runs
+    std::uint64_t undecided_runs = 0;  // that a limit kept from deciding it
   };
   std::vector<Property> properties;  // in the protocol's order
   ScriptCoverage coverage;

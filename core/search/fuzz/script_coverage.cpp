@@ -1,6 +1,7 @@
 #include "core/search/fuzz/script_coverage.h"
 
 #include <algorithm>
+#include <bit>
 
 #include "core/sim/world_base.h"
 
@@ -25,6 +26,12 @@ bool is_call_of_user(NodeId node, const Observation& observation) {
 }
 
 }  // namespace
+
+std::int64_t timer_size_class(Time length_us) {
+  const int shift =
+      std::max(static_cast<int>(std::bit_width(static_cast<std::uint64_t>(length_us))) - 3, 0);
+  return length_us >> shift << shift;
+}
 
 void ScriptCoverage::add(NodeId node, const Observation& observation) {
   if (is_call_of_user(node, observation))
@@ -57,7 +64,7 @@ void ScriptCoverage::add(NodeId node, const Observation& observation) {
       handlers.insert(observation.number);
       break;
     case Observed::timer_set:
-      raise_to(longest_timers_us[{node, observation.number}], observation.value);
+      raise_to(longest_timers_us[{node, timer_size_class(observation.value)}], observation.value);
       break;
     case Observed::wall_clock_read:
       wall_clock_readers.insert(node);
@@ -81,6 +88,8 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
   for (const auto& [selector, use] : other.selectors) raise_to(selectors[selector], use);
   for (const auto& [timer, length_us] : other.longest_timers_us)
     raise_to(longest_timers_us[timer], length_us);
+  for (const auto& [property, timer] : other.awaited_timers)
+    raise_to(awaited_timers[property], timer);
   insert_all(handlers, other.handlers);
   insert_all(other_calls, other.other_calls);
   insert_all(saving_mattered, other.saving_mattered);

@@ -23,6 +23,9 @@ enum class CallOutcome : std::uint8_t {
   crash_after,       // the caller crashed while it waited, or before it made another call
 };
 
+// Timers whose lengths differ by a quarter or more have different classes.
+std::int64_t timer_size_class(Time length_us);
+
 struct ScriptCoverage {
   // The offset in the source, and the request's name. A transaction sends several requests.
   using CallSite = std::pair<std::int64_t, std::string>;
@@ -42,7 +45,9 @@ struct ScriptCoverage {
   bool constant_saved = false;
   bool constant_compared = false;
   std::set<std::int64_t> saving_mattered;  // the offsets, with the semantics of Node.js
-  std::map<std::pair<NodeId, std::int64_t>, Time> longest_timers_us;  // by node and kind
+  std::map<std::pair<NodeId, std::int64_t>, Time> longest_timers_us;  // by node and size class
+  // For a liveness property, the length and the node of the longest timer that it had to wait for.
+  std::map<std::size_t, std::pair<Time, NodeId>> awaited_timers;
   std::set<NodeId> wall_clock_readers;
   std::set<NodeId> successful_clients;
   // The simplifications that a run has relied on, each with the node at which it did.

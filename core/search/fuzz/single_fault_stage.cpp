@@ -48,6 +48,28 @@ class OutageInjector {
   MessageId latest_ = 0;
 };
 
+// A liveness property that only a distant timer makes true holds, but its user should know that.
+void note_long_wait(const Session& run, const RunJudge& judge, ScriptCoverage& coverage) {
+  constexpr Time long_wait_us = seconds(120);
+  const Time due_us = run.next_due_us();
+  if (due_us == never_us || due_us - run.now_us() < long_wait_us) return;
+  std::unique_ptr<Session> ended;
+  for (const check::SweptProperty& property : judge.judged()) {
+    if (property.kind != PropertyKind::finally) continue;
+    if (ended == nullptr) {
+      ended = run.clone();
+      ended->set_until(run.now_us());  // liveness is evaluated at the end of a run
+      ended->step_unrecorded();
+    }
+    if (ended->properties()[property.place].standing != PropertyStatus::violated) continue;
+    for (const TimerView& timer : run.timers()) {
+      if (timer.due_us != due_us) continue;
+      std::pair<Time, NodeId>& longest = coverage.awaited_timers[property.place];
+      longest = std::max(longest, {timer.due_us - timer.set_us, timer.node});
+    }
+  }
+}
+
 }  // namespace
 
 std::unique_ptr<Session> continued_with(const Session& initial, Setup setup) {
@@ -76,6 +98,7 @@ SingleFaultStage::SingleFaultStage(const Session& initial, const check::FaultRul
   tally_.properties.resize(initial.properties().size());
   SingleFaults list = list_single_faults(initial, rules, activity, control);
   own_steps_ = list.steps;
+  courses_.insert(list.course);
   report_.faults = list.faults.size();
   report_.is_truncated = list.is_truncated;
   for (const SingleFault& fault : list.faults) {
@@ -83,6 +106,24 @@ SingleFaultStage::SingleFaultStage(const Session& initial, const check::FaultRul
       report_.longest_us = std::max(report_.longest_us, fault.length_us);
   }
   enqueue(std::move(list.faults));
+}
+
+void SingleFaultStage::add_other_choices() {
+  constexpr std::uint64_t seeds_max = 12;
+  constexpr std::size_t courses_max = 4;
+  NETSPLIT_ASSERT(initial_.steps() == 0);
+  for (std::uint64_t offset = 1; offset <= seeds_max && courses_.size() < courses_max; ++offset) {
+    Setup setup = initial_.setup();
+    setup.seed += offset;
+    // The deadline must not truncate the list, which is short compared with its runs.
+    SingleFaults list =
+        list_single_faults(*continued_with(initial_, std::move(setup)), rules_, activity_, {});
+    if (list.is_truncated || !courses_.insert(list.course).second) continue;
+    own_steps_ = std::max(own_steps_, list.steps);
+    report_.faults += list.faults.size();
+    for (SingleFault& fault : list.faults) fault.seed_offset = offset;
+    enqueue(std::move(list.faults));
+  }
 }
 
 void SingleFaultStage::exclude(std::string_view property) {
@@ -95,13 +136,15 @@ void SingleFaultStage::enqueue(std::vector<SingleFault> faults) {
     const std::uint32_t priority = fault.priority;
     queue_.emplace(priority, std::move(fault));
   }
+  report_.pending = queue_.size();
 }
 
 Setup SingleFaultStage::setup_with(const SingleFault& fault) const {
   check::FaultPlan calm = calm_;
   calm.storm_us = std::max(calm.storm_us, fault.end_us());
   if (fault.outage != SingleFault::Outage::none) calm.calm_us += check::fault_length_max_us;
-  Setup setup = check::with_faults(initial_.setup(), calm, initial_.setup().seed);
+  Setup setup =
+      check::with_faults(initial_.setup(), calm, initial_.setup().seed + fault.seed_offset);
   for (Input& entry : entries_of(fault, setup, rules_))
     check::insert_by_time(setup.script, std::move(entry));
   return setup;
@@ -125,7 +168,10 @@ std::optional<Finding> SingleFaultStage::run_round(std::uint64_t runs_max) {
   std::optional<Finding> finding;
   for (Trial& trial : trials) {
     report_.steps += trial.run.steps;
-    if (!trial.run.finished) continue;
+    if (!trial.run.finished) {
+      enqueue({std::move(trial.fault)});
+      continue;
+    }
     if (!trial.run.finding) {
       ++report_.runs;
       if (trial.run.complete) ++report_.faults_tried;
@@ -143,6 +189,7 @@ std::optional<Finding> SingleFaultStage::run_round(std::uint64_t runs_max) {
     }
     enqueue({std::move(trial.fault)});  // the other properties still need this run
   }
+  report_.pending = queue_.size();
   return finding;
 }
 
@@ -164,9 +211,11 @@ void SingleFaultStage::simulate(Trial& trial) const {
     outage.react(*run);
     if (run->now_us() < fault.end_us() || run->script_applied() < std::ssize(run->setup().script)) {
       calm_steps = 0;
-    } else if (++calm_steps > own_steps_ + settling_steps ||
-               (!activity_.goes_idle && repetition.observe(*run) &&
-                repetition.repeats_forever(*run))) {
+      continue;
+    }
+    note_long_wait(*run, judge, result.coverage);
+    if (++calm_steps > own_steps_ + settling_steps ||
+        (!activity_.goes_idle && repetition.observe(*run) && repetition.repeats_forever(*run))) {
       // A budget may measure the whole run, so no run ends before the scenario's own.
       run->set_until(std::max(run->now_us(), activity_.end_us));
     }

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -21,6 +22,7 @@ struct SingleFaultReport {
   // The number of faults grows as the runs reveal shorter variants.
   std::uint64_t faults = 0;
   std::uint64_t faults_tried = 0;
+  std::uint64_t pending = 0;  // the other untried faults have runs that are too long
   bool is_truncated = false;
   Time longest_us = 0;  // the longest crash, pause or delay in the list
 
@@ -44,6 +46,9 @@ class SingleFaultStage {
   // An outage consists of many losses, so it cannot simplify a known counterexample.
   void exclude_from_outages(std::string_view property) { outage_judge_.exclude(property); }
   void exclude(std::string_view property);
+  // A run also depends on random choices, such as which worker gets a message. This adds the faults
+  // of a few runs whose choices differ. Requires: `initial` is at the beginning of its run.
+  void add_other_choices();
   // From now on, each run is left alone for weeks after its fault; see forecast_violation().
   void enable_forecasts() { makes_forecasts_ = true; }
   std::vector<Finding> take_forecasts() { return std::exchange(forecasts_, {}); }
@@ -72,6 +77,7 @@ class SingleFaultStage {
   RunJudge outage_judge_;
   check::FaultPlan calm_;  // without faults; it ends those of the scenario's own schedule
   std::uint64_t own_steps_ = 0;
+  std::set<std::uint64_t> courses_;                  // of the runs whose faults have been listed
   std::multimap<std::uint32_t, SingleFault> queue_;  // by priority
   bool makes_forecasts_ = false;
   std::vector<Finding> forecasts_;

@@ -166,6 +166,9 @@ SingleFaults list_single_faults(const Session& initial, const check::FaultRules&
                         control.should_stop_at(list.steps);
     if (list.is_truncated) break;
     if (!activity.goes_idle && repetition.observe(*run) && repetition.repeats_forever(*run)) break;
+    for (const NodeId node : world.changes().nodes)
+      list.course = mix64(list.course + static_cast<std::uint64_t>(run->now_us())) +
+                    static_cast<std::uint64_t>(node.value);
     active.insert(world.changes().nodes.begin(), world.changes().nodes.end());
     if (run->next_due_us() == run->now_us()) continue;  // an entry applies after the whole instant
     for (SingleFault& loss : losses_of_new_messages(*run, latest))

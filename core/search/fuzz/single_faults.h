@@ -25,8 +25,9 @@ struct SingleFault {
   MessageChoice message = {};
   bool in_order = false;
   Outage outage = Outage::none;
-  bool is_shortened = false;   // it is a shorter variant of another fault
-  std::uint32_t priority = 0;  // lower numbers are tried first
+  bool is_shortened = false;      // it is a shorter variant of another fault
+  std::uint32_t priority = 0;     // lower numbers are tried first
+  std::uint64_t seed_offset = 0;  // of the run that it strikes, from the scenario's seed
 
   Time end_us() const { return begin_us + length_us; }
 };
@@ -35,6 +36,7 @@ struct SingleFaults {
   std::vector<SingleFault> faults;
   bool is_truncated = false;  // the run is too long, and only its beginning has faults
   std::uint64_t steps = 0;    // of the run
+  std::uint64_t course = 0;   // a hash of when each node of the run takes a step
 };
 
 // The longest fault whose run takes a reasonable number of steps.

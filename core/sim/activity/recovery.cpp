@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "core/base/assert.h"
+#include "core/run/design_info.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faulty_property.h"
 #include "core/sim/activity/activity.h"
@@ -50,6 +51,16 @@ PendingTimes pending_times(const WorldBase& world, Time now_us) {
     if (message.status == MessageStatus::in_flight) note(message.due_us);
   });
   return pending;
+}
+
+// Whether a timer of the script's own code is due within this period. Those of parts do not count.
+bool has_task_between(const Session& run, Time from_us, Time to_us) {
+  const DesignInfo* design = run.protocol().design;
+  const std::vector<TimerView> timers = run.timers();
+  return std::any_of(timers.begin(), timers.end(), [&](const TimerView& timer) {
+    return timer.due_us > from_us && timer.due_us <= to_us &&
+           (design == nullptr || design->part_of(run.node_role(timer.node)) == nullptr);
+  });
 }
 
 class RecoveryWait {
@@ -141,10 +152,15 @@ class RecoveryWait {
     const std::unique_ptr<Session> ahead = run_.clone();
     const auto [recovery, is_exact] = forecast(*ahead, repetition);
     if (recovery == Recovery::interrupted || recovery == Recovery::too_late) return recovery;
+    const Time us_per_step =
+        std::max<Time>(run_.now_us() - first_end_us_, 0) / static_cast<Time>(steps()) + 1;
+    // A task may depend on what the skipped loops would have done just before it. The forecast then
+    // decides nothing, and the ordinary run cannot reach the task.
+    const Time reach_us = run_.now_us() + us_per_step * static_cast<Time>(Patience::verdict);
+    if (!is_exact && has_task_between(run_, reach_us, ahead->now_us()))
+      return Recovery::too_many_steps;
     if (recovery == Recovery::recovered) {
       // A leap can expire a stored deadline that the ordinary run keeps renewing.
-      const Time us_per_step =
-          std::max<Time>(run_.now_us() - first_end_us_, 0) / static_cast<Time>(steps()) + 1;
       const Time wait_us = ahead->now_us() - run_.now_us();
       if (is_exact || (wait_us / us_per_step > confirmation_steps_max &&
                        recovers_in_short_leaps(repetition, wait_us)))

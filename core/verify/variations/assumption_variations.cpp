@@ -1,7 +1,6 @@
 #include "core/verify/variations/assumption_variations.h"
 
 #include <algorithm>
-#include <map>
 #include <string_view>
 #include <utility>
 
@@ -30,6 +29,7 @@ struct Simplification {
   std::string lifted = {};
   std::string usual = {};
   Phrase assumption = {};
+  bool is_relied_on = false;  // the code is known to depend on the difference
 };
 
 std::vector<Simplification> simplifications_of(const std::string& node) {
@@ -55,6 +55,9 @@ std::vector<Simplification> simplifications_of(const std::string& node) {
       {"cache failover", phrase("a failover of {} that loses its latest writes", {node})},
       {"queue retention", phrase("a message that outlasts the retention period of {}", {node}),
        false},
+      {.name = "uuid order",
+       .what = phrase("the other orders of the random UUIDs by which {} sorts its rows", {node}),
+       .is_relied_on = true},
       {"fixed uuid",
        phrase("other values of the UUIDs from {}, in case the code sorts or parses them", {node})},
   };
@@ -165,19 +168,18 @@ class AssumptionLister {
   void add_expiries() {
     if (has_default_model() && !may_vary("longestFault")) return;
     const Time fault_us = exercised_.longest_fault_us;
-    std::map<NodeId, Time> longest_us;
-    for (const auto& [timer, length_us] : exercised_.coverage.longest_timers_us) {
-      if (length_us >= fault_us)
-        longest_us[timer.first] = std::max(longest_us[timer.first], length_us);
-    }
-    for (const auto& [node, length_us] : longest_us) {
-      const std::vector<Phrase> words{format_duration(length_us), run_.node_name(node)};
-      // A service's timer may just as well be a sleep, or the interval of a task.
-      const Phrase timer = part_at(node) != nullptr ? phrase("the {} expiry in {}", words)
-                                                    : phrase("the {} timer in {}", words);
-      Phrase what = phrase("a fault that outlasts {}", {timer});
-      if (length_us < exercised_.affordable_fault_us) {
-        add_longer_faults(std::move(what), phrase("no fault outlasts {}", {timer}), 2 * length_us);
+    const std::vector<LongTimer> timers = long_timers(exercised_, fault_us);
+    for (const LongTimer& timer : timers) {
+      const Phrase what = phrase("a fault that outlasts {}", {timer.name});
+      if (timer.length_us < exercised_.affordable_fault_us) {
+        // A fault that outlasts the next timer too could blame the wrong one.
+        const auto next = std::find_if(timers.begin(), timers.end(), [&](const LongTimer& other) {
+          return other.length_us > timer.length_us + timer.length_us / 10;
+        });
+        add_longer_faults(
+            what, phrase("no fault outlasts {}", {timer.name}),
+            std::min(2 * timer.length_us, next == timers.end() ? never_us : next->length_us));
+        variations_.back().deadline_us = timer.length_us;
         continue;
       }
       const Time shorter_us = std::clamp(fault_us / 2, seconds(1), seconds(30));
@@ -185,10 +187,11 @@ class AssumptionLister {
                              .what = what,
                              .setting = quoted_duration(shorter_us),
                              .gap = phrase("{}, which is too long to search; shorten it to {}",
-                                           {what, quoted_duration(shorter_us)})});
+                                           {what, quoted_duration(shorter_us)}),
+                             .deadline_us = timer.length_us});
     }
     // A deadline that is stored as data sets no timer, so its length is unknown.
-    if (longest_us.empty() && !exercised_.coverage.wall_clock_readers.empty() && fault_us > 0 &&
+    if (timers.empty() && !exercised_.coverage.wall_clock_readers.empty() && fault_us > 0 &&
         fault_us < std::min(hours(1), exercised_.affordable_fault_us)) {
       add_longer_faults(phrase("a fault of over {}, in case the code stores a longer deadline",
                                {format_duration(fault_us)}),
@@ -198,6 +201,7 @@ class AssumptionLister {
 
   void add_option(Variation::Kind kind, NodeId node, const Simplification& one) {
     Variation variation{kind, one.what};
+    if (one.is_relied_on) variation.gap = one.what;
     if (!one.option.empty()) {
       if (part_at(node) == nullptr || !leaves_unstated(*part_at(node), one.option)) return;
       variation.setting = ".with({ " + one.option + ": " + one.lifted + " })";

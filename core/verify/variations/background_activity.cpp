@@ -7,6 +7,7 @@
 #include <iterator>
 #include <map>
 #include <memory>
+#include <optional>
 #include <tuple>
 #include <utility>
 
@@ -24,26 +25,6 @@ constexpr std::size_t rounds_per_timer = 2;  // the first round may find the ini
 constexpr Time latencies_per_round = 12;
 constexpr std::size_t request_steps_max = 40;
 constexpr std::uint64_t rare_round_steps = 2'000;
-
-std::set<Time> step_times_us(const Session& initial, Setup setup, Time end_us,
-                             const SearchControl& control) {
-  constexpr std::uint64_t steps_max = 2'000;
-  setup.until_us = end_us;
-  const std::unique_ptr<Session> run = fuzz::continued_with(initial, std::move(setup));
-  std::set<Time> times_us;
-  while (run->steps() < steps_max && !control.should_stop_at(run->steps()) &&
-         handler_error(run->properties()) == nullptr && run->step_unrecorded())
-    times_us.insert(run->now_us());
-  return times_us;
-}
-
-// What a round does depends on the data, so this allows for any chain of messages.
-std::vector<Time> round_from(Time begin_us, Time latency_us) {
-  std::vector<Time> steps_us;
-  for (Time hop = 0; hop <= latencies_per_round; ++hop)
-    steps_us.push_back(begin_us + hop * latency_us);
-  return steps_us;
-}
 
 // A task may do its work only in every tenth round, or at one hour of the day. Such a round sends
 // a kind of message that no earlier round has sent.
@@ -66,15 +47,12 @@ class NewMessageFinder {
 
 }  // namespace
 
-Setup without_requests_to(Setup setup, const std::set<NodeId>& nodes) {
-  for (Input& entry : setup.script) {
-    if (entry.action == Action::request && nodes.contains(entry.groups.front().front()))
-      entry.at_us = check::search_end_max_us;
-  }
-  std::stable_sort(setup.script.begin(), setup.script.end(),
-                   [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
-  setup.until_us = check::search_end_max_us;
-  return setup;
+Deadline deadline_at(Time begin_us, const Setup& setup, NodeId node, Time length_us) {
+  const Time latency_us = std::max<Time>(check::slowest_link_us(setup), 1);
+  Deadline deadline{{}, node, length_us};
+  for (Time hop = 0; hop <= latencies_per_round; ++hop)
+    deadline.steps_us.push_back(begin_us + hop * latency_us);
+  return deadline;
 }
 
 BackgroundActivity background_activity(const Session& initial, const Setup& setup,
@@ -83,6 +61,7 @@ BackgroundActivity background_activity(const Session& initial, const Setup& setu
   // Timers of one kind count as the same if their lengths are similar.
   using Timer = std::tuple<int, NodeId, std::uint16_t>;
   std::map<Timer, std::set<Time>, std::greater<>> due_times_us;
+  std::map<Timer, Time> lengths_us;
   const Time reach_us = activity.goes_idle ? check::search_end_max_us / 16
                                            : activity.affordable_us(background_steps_max);
   BackgroundActivity found;
@@ -111,6 +90,7 @@ BackgroundActivity background_activity(const Session& initial, const Setup& setu
       } else if (known != due_times_us.end() ? known->second.size() < rounds_per_timer
                                              : due_times_us.size() < 2 * background_timers_max) {
         due_times_us[key].insert(timer.due_us);
+        lengths_us[key] = length_us;
         if (due_times_us[key].size() < rounds_per_timer)
           end_us = std::max(end_us, timer.due_us + settling_us);
       }
@@ -130,26 +110,30 @@ BackgroundActivity background_activity(const Session& initial, const Setup& setu
   }
   const Time latency_us = std::max<Time>(check::slowest_link_us(setup), 1);
   std::set<Time> begins_us;
-  const auto add_round = [&](Time begin_us) {
-    if (begins_us.insert(begin_us).second)
-      found.rounds_us.push_back(round_from(begin_us, latency_us));
-  };
+  std::vector<Deadline>& deadlines = found.deadlines;
   for (const auto& [key, times_us] : due_times_us) {
     if (begins_us.size() >= background_timers_max * rounds_per_timer) break;
-    std::for_each(times_us.begin(), times_us.end(), add_round);
+    for (const Time due_us : times_us) {
+      if (begins_us.insert(due_us).second)
+        deadlines.push_back(deadline_at(due_us, setup, std::get<NodeId>(key), lengths_us[key]));
+    }
   }
   for (const Time sent_us : new_messages.times_us()) {
     const auto earlier = begins_us.lower_bound(sent_us - latencies_per_round * latency_us);
     const bool is_known = earlier != begins_us.end() && *earlier <= sent_us;
     if (is_known || sent_us <= settling_us) continue;
-    add_round(sent_us);
-    std::rotate(found.rounds_us.begin(), found.rounds_us.end() - 1, found.rounds_us.end());
+    begins_us.insert(sent_us);
+    deadlines.insert(deadlines.begin(), deadline_at(sent_us, setup));
   }
+  const auto add_scheduled = [&](Time begin_us) {
+    if (begins_us.insert(begin_us).second)
+      deadlines.emplace_back(deadline_at(begin_us, setup)).is_scheduled = true;
+  };
   for (const Input& entry : setup.script) {
     if (entry.at_us < reach_us && begins_us.size() < 2 * background_timers_max * rounds_per_timer)
-      add_round(entry.at_us);
+      add_scheduled(entry.at_us);
   }
-  if (run->counters().sent > 0) add_round(0);
+  if (run->counters().sent > 0) add_scheduled(0);
   return found;
 }
 
@@ -164,26 +148,28 @@ std::set<Time> new_message_times_us(const Session& initial, const SearchControl&
   return new_messages.times_us();
 }
 
-std::vector<Time> steps_beyond_us(const Session& initial, const Setup& setup,
-                                  const Setup& background, Time end_us,
-                                  const SearchControl& control) {
-  const std::set<Time> idle_us = step_times_us(initial, background, end_us, control);
-  const std::set<Time> own_us = step_times_us(initial, setup, end_us, control);
+std::set<Time> step_times_us(const Session& run, Setup setup, StepWindow window,
+                             const SearchControl& control, fuzz::ScriptCoverage* reached) {
+  setup.until_us = window.end_us;
+  const std::unique_ptr<Session> next = fuzz::continued_with(run, std::move(setup));
+  std::optional<fuzz::RunProbe> probe;
+  if (reached != nullptr) probe.emplace(*next, *reached);
+  std::set<Time> times_us;
+  while (next->steps() < run.steps() + window.steps_max && !control.should_stop_at(next->steps()) &&
+         handler_error(next->properties()) == nullptr && next->step_unrecorded())
+    times_us.insert(next->now_us());
+  return times_us;
+}
+
+std::vector<Time> steps_beyond_us(const Session& run, const Setup& setup, const Setup& background,
+                                  StepWindow window, const SearchControl& control) {
+  const std::set<Time> idle_us = step_times_us(run, background, window, control);
+  const std::set<Time> own_us = step_times_us(run, setup, window, control);
   std::vector<Time> steps_us;
   std::set_difference(own_us.begin(), own_us.end(), idle_us.begin(), idle_us.end(),
                       std::back_inserter(steps_us));
   steps_us.resize(std::min(steps_us.size(), request_steps_max));
   return steps_us;
-}
-
-bool is_passive(const Session& initial, Setup background, const SearchControl& control) {
-  std::vector<NodeId> nodes;
-  for (NodeId node{0}; node.value < initial.node_count(); ++node.value) nodes.push_back(node);
-  for (Input& entry : check::entries_of({check::FaultKind::crash, nodes, 0, 0}, background.nodes))
-    check::insert_by_time(background.script, std::move(entry));
-  const std::set<Time> times_us =
-      step_times_us(initial, std::move(background), check::search_end_max_us - 1, control);
-  return !control.should_stop() && times_us.upper_bound(0) == times_us.end();
 }
 
 }  // namespace netsplit

@@ -51,11 +51,13 @@ struct Variation {
   // The setups to search, with the most promising first. Empty if `verify` cannot try it.
   std::vector<Setup> cases = {};
   std::optional<check::FaultModel> fault_model = {};  // if it differs from the scenario's
-  // The setup without the moved calls. Each case agrees with it until the first of those calls.
-  std::optional<Setup> background = {};
+  // The setups without the moved calls. A case agrees with one of them until its first moved call.
+  std::vector<Setup> backgrounds = {};
   Time first_fault_us = 0;     // a case shares the steps before this time with the background
   Phrase gap = {};             // a part of it that no search can afford
-  bool is_irrelevant = false;  // no run can depend on it
+  bool is_irrelevant = false;  // no run has a deadline that a call could meet
+  bool is_forecast = false;    // its runs skip the repetitions of their loops
+  Time deadline_us = 0;        // the length of the one timer that it is about, if any
 };
 
 }  // namespace netsplit

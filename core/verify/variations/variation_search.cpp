@@ -17,13 +17,27 @@ constexpr int plain_run_rounds = 4;
 constexpr std::uint64_t plain_run_steps = 400;
 constexpr std::uint64_t faults_per_turn = 16;
 constexpr std::uint64_t random_prefix_steps_max = 2'000;  // every random run repeats them
+constexpr std::uint64_t faulty_prefix_steps_max = 900;
 constexpr std::uint64_t tested_forecasts_max = 3;
 
-Time first_difference_us(const Setup& setup, const Variation& variation) {
-  const std::vector<Input>& shared = variation.background->script;
-  const auto entry =
-      std::mismatch(setup.script.begin(), setup.script.end(), shared.begin(), shared.end()).first;
-  return entry == setup.script.end() ? variation.first_fault_us : entry->at_us;
+// The background that a case agrees with for longest, and the time at which they part.
+std::pair<std::size_t, Time> shared_prefix(const Setup& setup, const Variation& variation) {
+  std::pair<std::size_t, Time> longest{0, 0};
+  for (std::size_t i = 0; i < variation.backgrounds.size(); ++i) {
+    const std::vector<Input>& shared = variation.backgrounds[i].script;
+    const auto [own, other] =
+        std::mismatch(setup.script.begin(), setup.script.end(), shared.begin(), shared.end());
+    Time end_us = own == setup.script.end() ? variation.first_fault_us : own->at_us;
+    if (other != shared.end()) end_us = std::min(end_us, other->at_us);
+    if (end_us > longest.second) longest = {i, end_us};
+  }
+  return longest;
+}
+
+// Another start time or a long wait is a run of the design as written, in which nothing may throw.
+bool forbids_errors(const Variation& variation) {
+  return variation.consequence == Variation::Consequence::violation &&
+         variation.kind != Variation::Kind::spacing;
 }
 
 std::vector<std::string> with_error_property(std::vector<std::string> properties,
@@ -62,6 +76,14 @@ Scenario VariationSearch::latest_case() const {
   return varied;
 }
 
+bool VariationSearch::is_beside_the_point(const fuzz::Finding& finding) const {
+  return finding.property == "no_fault" && (!forbids_errors(result) || has_found("no_fault"));
+}
+
+bool VariationSearch::has_sample() const {
+  return plain_runs_ == cases_.size() && (result.has_all_faults || result.runs >= sampled_runs_min);
+}
+
 bool VariationSearch::has_single_faults() const {
   if (next_case_ < std::min(cases_.size(), result.effort.cases_with_faults)) return true;
   return single_ != nullptr;
@@ -87,14 +109,16 @@ fuzz::RunJudge VariationSearch::judge_for(const Setup& setup,
 
 // The cases share the steps before their first moved call, which may be thousands of polls.
 const Session& VariationSearch::before(const Setup& setup) {
-  if (!result.background) return *initial_;
-  const Time from_us = first_difference_us(setup, result);
-  if (prefixes_.empty()) prefixes_[0] = fuzz::continued_with(*initial_, *result.background);
-  const auto nearest = std::prev(prefixes_.upper_bound(from_us));
+  if (result.backgrounds.empty()) return *initial_;
+  const auto [background, from_us] = shared_prefix(setup, result);
+  std::map<Time, std::unique_ptr<Session>>& prefixes = prefixes_[background];
+  if (prefixes.empty())
+    prefixes[0] = fuzz::continued_with(*initial_, result.backgrounds[background]);
+  const auto nearest = std::prev(prefixes.upper_bound(from_us));
   if (nearest->second->next_due_us() >= from_us) return *nearest->second;
   std::unique_ptr<Session> run = nearest->second->clone();
   while (run->next_due_us() < from_us && run->step_unrecorded()) ++plain_steps_;
-  return *(prefixes_[from_us] = std::move(run));
+  return *(prefixes[from_us] = std::move(run));
 }
 
 fuzz::JudgedRun VariationSearch::run_plain(const Session& start, Setup setup,
@@ -138,7 +162,7 @@ std::optional<fuzz::Finding> VariationSearch::take_plain_turn(
     if (!run.finished) break;
     plain_steps_ += run.steps;
     latest_ = plain_runs_;
-    if (run.finding && run.finding->property != "no_fault") return std::move(run.finding);
+    if (run.finding && !is_beside_the_point(*run.finding)) return std::move(run.finding);
     if (run.finding) note_exception();
     ++plain_runs_;
   }
@@ -150,14 +174,19 @@ void VariationSearch::begin_next_case(const std::vector<std::string>& properties
   single_ = std::make_unique<CaseSearch>();
   CaseSearch& search = *single_;
   search.index = next_case_++;
-  search.start = fuzz::continued_with(before(setup), setup);
+  // A fault in an earlier call can matter to a moved call, unless thousands of steps lie between.
+  const bool has_earlier_calls =
+      result.kind != Variation::Kind::start_time && result.kind != Variation::Kind::long_wait;
+  const bool skips_prefix = !has_earlier_calls || before(setup).steps() > faulty_prefix_steps_max;
+  search.start = fuzz::continued_with(skips_prefix ? before(setup) : *initial_, setup);
   const auto should_stop = [&] { return control_.should_stop(); };
   search.activity = own_.activity();
   if (setup.defaults != scenario_.setup.defaults) {
     search.activity = check::measure_activity(*search.start, should_stop);
     single_steps_ += search.activity.steps;
   }
-  if (result.background) search.activity.begin_us = first_difference_us(setup, result);
+  if (skips_prefix && !result.backgrounds.empty())
+    search.activity.begin_us = shared_prefix(setup, result).second;
   search.activity.end_us += setup.until_us - scenario_.setup.until_us;
   search.rules.emplace(fault_model().value_or(check::default_fault_model()), setup);
   search.stage.emplace(*search.start, *search.rules, search.activity, judge_for(setup, properties),
@@ -241,7 +270,7 @@ std::optional<fuzz::Finding> VariationSearch::advance(const std::vector<std::str
                                          : is_random_due  ? take_random_turn(properties)
                                                           : take_single_fault_turn(properties);
   if (!finding) return std::nullopt;
-  if (finding->property == "no_fault") {
+  if (is_beside_the_point(*finding)) {
     note_exception();
     return std::nullopt;
   }
@@ -253,14 +282,13 @@ TriedVariation VariationSearch::conclusion() const {
   using Status = TriedVariation::Status;
   TriedVariation tried = result;
   tried.case_count = plain_runs_ - std::min(plain_runs_, throwing_.size());
-  const bool has_sample = plain_runs_ == cases_.size() && found_.empty() &&
-                          (tried.has_all_faults || tried.runs >= sampled_runs_min);
-  tried.status = tried.violated          ? Status::failed
-                 : tried.is_irrelevant   ? Status::irrelevant
-                 : cases_.empty()        ? Status::fixed
-                 : throwing_.contains(0) ? Status::throws
-                 : has_sample            ? Status::passed
-                                         : Status::not_tried;
+  const Status sampled = tried.is_forecast ? Status::forecast : Status::passed;
+  tried.status = tried.violated                   ? Status::failed
+                 : tried.is_irrelevant            ? Status::irrelevant
+                 : cases_.empty()                 ? Status::fixed
+                 : throwing_.contains(0)          ? Status::throws
+                 : has_sample() && found_.empty() ? sampled
+                                                  : Status::not_tried;
   return tried;
 }
 

@@ -22,6 +22,8 @@ class VariationSearch {
 
   bool has_plain_runs() const { return plain_runs_ < cases_.size() && !has_thrown_always(); }
   bool has_work() const;
+  // Whether enough runs have been made to say that the variation was tried.
+  bool has_sample() const;
   // Makes one round of runs. A property that has had a finding is not searched again.
   std::optional<fuzz::Finding> advance(const std::vector<std::string>& properties);
   bool has_found(const std::string& property) const { return found_.contains(property); }
@@ -46,6 +48,7 @@ class VariationSearch {
   };
 
   bool has_thrown_always() const { return throwing_.size() == cases_.size(); }
+  bool is_beside_the_point(const fuzz::Finding& finding) const;
   bool has_single_faults() const;
   bool has_random_runs() const;
   const std::optional<check::FaultModel>& fault_model() const;
@@ -62,8 +65,8 @@ class VariationSearch {
   const fuzz::Search& own_;
   const SearchControl& control_;
   std::vector<Setup> cases_;
-  std::unique_ptr<Session> initial_;                   // with the changed defaults
-  std::map<Time, std::unique_ptr<Session>> prefixes_;  // of the background's run
+  std::unique_ptr<Session> initial_;  // with the changed defaults
+  std::map<std::size_t, std::map<Time, std::unique_ptr<Session>>> prefixes_;  // by background
   std::uint64_t first_prefix_steps_ = 0;
   std::size_t latest_ = 0;
   std::set<std::size_t> throwing_;

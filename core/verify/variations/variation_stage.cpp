@@ -30,6 +30,19 @@ std::uint64_t weighted_steps(const VariationSearch& search) {
   return (search.steps() + 1) * (is_assumption ? 2 : 1);
 }
 
+// Whether the failure of `first` leaves nothing to say about `second`. If any further call fails,
+// the time of that call is no assumption. An assumption about a timer covers the longer timers.
+bool explains(const TriedVariation& first, const TriedVariation& second) {
+  using Consequence = Variation::Consequence;
+  if (!first.violated) return false;
+  if (first.kind == Variation::Kind::second_call) return second.kind == Variation::Kind::late_call;
+  if (first.kind != second.kind || first.consequence != Consequence::assumption ||
+      first.deadline_us == 0 || second.consequence == Consequence::violation)
+    return false;
+  return first.deadline_us < second.deadline_us ||
+         (first.deadline_us == second.deadline_us && second.consequence == Consequence::workload);
+}
+
 }  // namespace
 
 VariationStage::VariationStage(VerifyFindings& findings, VerifyReport& report,
@@ -47,7 +60,8 @@ void VariationStage::spend_time(Work work) {
   if (!control_.deadline_ms) return work();
   const std::int64_t begin_ms = control_.elapsed_ms();
   const std::int64_t left_ms = *control_.deadline_ms / variation_time_divisor - report_.varying_ms;
-  share_.deadline_ms = std::min(*control_.deadline_ms, begin_ms + left_ms);
+  share_.deadline_ms = *control_.deadline_ms;
+  if (!is_finishing_) share_.deadline_ms = std::min(*control_.deadline_ms, begin_ms + left_ms);
   work();
   report_.varying_ms += control_.elapsed_ms() - begin_ms;
 }
@@ -100,11 +114,12 @@ std::vector<std::string> VariationStage::open_properties(const VariationSearch& 
                               search.result.kind == Variation::Kind::start_time &&
                               !search.has_found(property.name);
     const bool is_open = !property.counterexample && property.obstacle.empty() &&
+                         (property.proof || !property.has_undecided_runs) &&
                          !property.is_violation_expected && !search.has_found(property.name);
     // A budget is stated for the scenario's own workload.
     const bool applies =
         property.kind == PropertyKind::always || property.kind == PropertyKind::finally;
-    if (applies && property.name != "no_fault" && (is_open || may_simplify))
+    if (applies && (has_only_own_runs || !property.is_error_check()) && (is_open || may_simplify))
       names.push_back(property.name);
   }
   return names;
@@ -117,7 +132,8 @@ VariationSearch* VariationStage::next_search() const {
       std::max(request_.runs_max, request_.varied == Varied::requests ? graded_variation_runs : 0);
   VariationSearch* next = nullptr;
   for (const std::unique_ptr<VariationSearch>& search : searches_) {
-    const bool is_allowed = search->has_plain_runs() || runs < runs_max;
+    const bool is_allowed =
+        is_finishing_ ? !search->has_sample() : search->has_plain_runs() || runs < runs_max;
     if (is_allowed && search->has_work() && !open_properties(*search).empty() &&
         (next == nullptr || weighted_steps(*search) < weighted_steps(*next)))
       next = search.get();
@@ -126,8 +142,8 @@ VariationSearch* VariationStage::next_search() const {
 }
 
 bool VariationStage::has_work() const {
-  const bool has_time =
-      !control_.deadline_ms || report_.varying_ms < *control_.deadline_ms / variation_time_divisor;
+  const bool has_time = is_finishing_ || !control_.deadline_ms ||
+                        report_.varying_ms < *control_.deadline_ms / variation_time_divisor;
   return has_time && !control_.should_stop() && next_search() != nullptr;
 }
 
@@ -165,7 +181,8 @@ std::optional<VerifiedProperty> VariationStage::shrink_in_case(VariationSearch& 
   findings_.for_variation(varied, scratch)
       .offer(property, std::move(finding.setup), Counterexample::Source::variation);
   if (!property.obstacle.empty() ||
-      (property.fails() && handler_error(property.counterexample->found.properties) != nullptr)) {
+      (property.fails() && !property.is_error_check() &&
+       handler_error(property.counterexample->found.properties) != nullptr)) {
     search.note_exception();
     return std::nullopt;
   }
@@ -194,28 +211,28 @@ void VariationStage::examine(VariationSearch& search, const fuzz::Finding& findi
   result.violated = own;
 }
 
+bool VariationStage::has_failed_workload() const {
+  return std::any_of(searches_.begin(), searches_.end(), [](const auto& search) {
+    return search->result.violated && search->result.deadline_us == 0 &&
+           search->result.consequence == Variation::Consequence::workload;
+  });
+}
+
 void VariationStage::conclude(const Exercised& exercised) {
   add_assumptions(exercised);
   const DesignInfo* design = exercised.initial.protocol().design;
   report_.has_clients = design != nullptr && request_.varied == Varied::unstated &&
                         std::any_of(design->parts.begin(), design->parts.end(),
                                     [](const DesignInfo::Part& part) { return part.is_client; });
-  const auto is_clock_read = [](const check::FailedPrecondition& failed) {
-    return failed.precondition == Precondition::no_clock_read;
-  };
-  report_.reads_clock = !exercised.coverage.wall_clock_readers.empty() ||
-                        std::any_of(report_.failed_preconditions.begin(),
-                                    report_.failed_preconditions.end(), is_clock_read);
-  for (const std::unique_ptr<VariationSearch>& search : searches_)
-    report_.variations.push_back(search->conclusion());
-  // If any further call fails, the time of that call is no assumption.
-  const auto is_failed_call = [](const TriedVariation& one) {
-    return one.violated && one.kind == Variation::Kind::second_call;
-  };
-  if (std::any_of(report_.variations.begin(), report_.variations.end(), is_failed_call)) {
-    std::erase_if(report_.variations,
-                  [](const TriedVariation& one) { return one.kind == Variation::Kind::late_call; });
+  for (const std::unique_ptr<VariationSearch>& search : searches_) {
+    report_.variations.emplace_back(search->conclusion()).is_pending =
+        search->has_work() && !search->has_sample() && !open_properties(*search).empty();
   }
+  const std::vector<TriedVariation> all = report_.variations;
+  std::erase_if(report_.variations, [&](const TriedVariation& one) {
+    return std::any_of(all.begin(), all.end(),
+                       [&](const TriedVariation& other) { return explains(other, one); });
+  });
 }
 
 }  // namespace netsplit

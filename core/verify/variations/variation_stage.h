@@ -28,6 +28,9 @@ class VariationStage {
   bool has_work() const;
   // Returns the number of simulated steps. Requires: has_work().
   std::uint64_t advance();
+  // From now on, the stage may use all the time, but only until each variation has a sample.
+  void begin_finishing() { is_finishing_ = true; }
+  bool has_failed_workload() const;
   void conclude(const Exercised& exercised);
 
  private:
@@ -48,6 +51,7 @@ class VariationStage {
   const fuzz::Search& own_;
   const SearchControl& control_;
   SearchControl share_;  // ends when the stage has used its part of the time
+  bool is_finishing_ = false;
   std::optional<WorkloadVariations> workload_;
   std::vector<std::unique_ptr<VariationSearch>> searches_;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <string>
@@ -13,7 +14,6 @@
 #include "core/sim/activity/repetition.h"
 #include "core/verify/findings/fault_address.h"
 #include "core/verify/variations/assumption_variations.h"
-#include "core/verify/variations/background_activity.h"
 
 namespace netsplit {
 namespace {
@@ -21,9 +21,9 @@ namespace {
 using VariationKind = Variation::Kind;
 using Consequence = Variation::Consequence;
 
-constexpr std::size_t starts_per_round_max = 40;
+constexpr std::size_t deadlines_per_call_max = 6;
 constexpr std::size_t distances_max = 48;
-constexpr std::int64_t distance_steps_max = 1'000;
+constexpr std::int64_t unfired_timer_steps_max = 1'000;
 constexpr Time usual_fault_us = seconds(60);  // stands in for a fault without a bound
 
 std::vector<Input> requests_of(const Setup& setup) {
@@ -33,11 +33,6 @@ std::vector<Input> requests_of(const Setup& setup) {
 }
 
 NodeId client_of(const Input& request) { return request.groups.front().front(); }
-
-// An offset that decides the order of two steps which would otherwise be simultaneous.
-Time margin_us(const Setup& setup) {
-  return std::clamp<Time>(check::slowest_link_us(setup) / 10, 1, milliseconds(1));
-}
 
 Time longest_fault_of(const Scenario& scenario) {
   if (!scenario.fault_model) return usual_fault_us;
@@ -52,28 +47,11 @@ Time longest_fault_of(const Scenario& scenario) {
   return std::min(longest_us, check::fault_length_max_us);
 }
 
-// Appends values in an order in which every prefix is spread over the whole range, until `to` is
-// full.
-void append_spread(const std::set<Time>& values, std::size_t size_max, std::vector<Time>& to) {
-  const std::vector<Time> sorted(values.begin(), values.end());
-  for (std::size_t parts = 2; parts <= 2 * sorted.size(); parts *= 2) {
-    for (std::size_t part = 1; part < parts && to.size() < size_max; part += 2) {
-      const Time value = sorted[part * sorted.size() / parts];
-      if (std::find(to.begin(), to.end(), value) == to.end()) to.push_back(value);
-    }
-  }
-}
-
-// The delays that put one of the `moved` steps right after one of the `fixed` steps.
-std::set<Time> aligning_delays_us(const std::vector<Time>& fixed_us,
-                                  const std::vector<Time>& moved_us, Time margin_us) {
-  std::set<Time> delays_us;
-  for (const Time fixed : fixed_us) {
-    for (const Time moved : moved_us) {
-      if (fixed >= moved) delays_us.insert(fixed - moved + margin_us);
-    }
-  }
-  return delays_us;
+Time first_call_us(const Setup& setup, const std::set<NodeId>& clients) {
+  const std::vector<Input> requests = requests_of(setup);
+  return std::find_if(requests.begin(), requests.end(),
+                      [&](const Input& request) { return clients.contains(client_of(request)); })
+      ->at_us;
 }
 
 // The run lasts as long after its last request as before.
@@ -83,7 +61,7 @@ Setup with_request_times(const Setup& own, TimeOf time_of) {
   Time delay_us = 0;
   for (Input& entry : setup.script) {
     if (entry.action != Action::request) continue;
-    const Time at_us = time_of(entry);
+    const Time at_us = std::min(time_of(entry), check::search_end_max_us);
     delay_us = std::max(delay_us, at_us - std::exchange(entry.at_us, at_us));
   }
   sort_by_time(setup.script);
@@ -150,13 +128,16 @@ WorkloadVariations::WorkloadVariations(const Scenario& scenario, Varied varied,
       varied_(varied),
       initial_(initial),
       activity_(activity),
-      control_(control) {
+      control_(control),
+      scale_{std::clamp<Time>(check::slowest_link_us(own_) / 10, 1, milliseconds(1)),
+             longest_fault_of(scenario)} {
   find_clients();
   if (clients_.empty()) return;
   const Time first_us = requests_of(own_).front().at_us;
-  const Setup idle = without_requests_to(own_, clients_where([](const Client&) { return true; }));
-  call_steps_us_ = steps_beyond_us(
-      initial, own_, idle, std::max(own_.until_us, first_us + longest_fault_of(scenario)), control);
+  const Setup idle = with_delayed_clients(own_, clients_where([](const Client&) { return true; }),
+                                          check::search_end_max_us);
+  call_steps_us_ = steps_beyond_us(initial, own_, idle,
+                                   {std::max(own_.until_us, first_us + scale_.fault_us)}, control);
   if (call_steps_us_.empty() || call_steps_us_.front() > first_us)
     call_steps_us_.insert(call_steps_us_.begin(), first_us);
 }
@@ -190,37 +171,36 @@ std::set<NodeId> WorkloadVariations::clients_where(bool (*test)(const Client&)) 
   return nodes;
 }
 
+// A call is taken to have the steps of all calls, from its own time on.
+MovedCalls WorkloadVariations::moved_from(Time first_us, MovedCalls::Move move) const {
+  std::vector<Time> steps_us = call_steps_us_;
+  for (Time& step_us : steps_us) step_us += first_us - call_steps_us_.front();
+  return {std::move(move), std::move(steps_us), scale_};
+}
+
+MovedCalls WorkloadVariations::moved_clients(const std::set<NodeId>& nodes) const {
+  return moved_from(first_call_us(own_, nodes), [this, nodes](Time delay_us) {
+    return with_delayed_clients(own_, nodes, delay_us);
+  });
+}
+
 Variation WorkloadVariations::start_time(const std::set<NodeId>& moved, Time delay_max_us) const {
   Variation variation{VariationKind::start_time, phrase("another start time")};
-  variation.background = without_requests_to(own_, moved);
+  MovedCalls calls = moved_clients(moved);
+  variation.backgrounds = {calls.background()};
   BackgroundActivity background =
-      background_activity(initial_, *variation.background, activity_, control_);
+      background_activity(initial_, calls.background(), activity_, control_);
   // Code that reads a clock may begin a new minute, hour or day without any timer.
   for (const Time period_us : {hours(24), hours(1), seconds(60)}) {
     if (!activity_.goes_idle && period_us > activity_.affordable_us(20'000)) continue;
-    if (reads_clock(initial_, control_)) background.rounds_us.push_back({period_us});
+    if (reads_clock(initial_, control_)) background.deadlines.push_back({{period_us}});
     break;
   }
-  const Time first_us = call_steps_us_.front();
-  const Time fault_us = longest_fault_of(scenario_);
-  std::vector<std::vector<Time>> delays_by_round;
-  for (const std::vector<Time>& round_us : background.rounds_us) {
-    // A long fault of the calls reaches a round from far before it.
-    const Time lead_us = round_us.front() - first_us;
-    std::vector<Time>& delays_us = delays_by_round.emplace_back(std::vector<Time>{
-        lead_us - fault_us * 9 / 10, round_us.front() - call_steps_us_.back() - margin_us(own_),
-        lead_us + margin_us(own_), lead_us - fault_us / 2, lead_us - fault_us / 10});
-    append_spread(aligning_delays_us(round_us, call_steps_us_, margin_us(own_)),
-                  starts_per_round_max, delays_us);
+  calls.find_other_paths(initial_, background.deadlines, control_);
+  for (const Time delay_us : calls.racing_delays_us(background.deadlines)) {
+    if (delay_us <= delay_max_us) add_case(variation, calls.delayed_by(delay_us), own_);
   }
-  for (std::size_t i = 0; i < starts_per_round_max; ++i) {
-    for (const std::vector<Time>& delays_us : delays_by_round) {
-      if (i < delays_us.size() && delays_us[i] > 0 && delays_us[i] <= delay_max_us)
-        add_case(variation, with_delayed_clients(own_, moved, delays_us[i]), own_);
-    }
-  }
-  if (delay_max_us != never_us)
-    add_case(variation, with_delayed_clients(own_, moved, delay_max_us), own_);
+  if (delay_max_us != never_us) add_case(variation, calls.delayed_by(delay_max_us), own_);
   if (background.unreached_timer_us > 0 && background.unreached_timer_us <= delay_max_us) {
     variation.gap = phrase("a start near the {} timer, which takes too many steps to reach",
                            {format_duration(background.unreached_timer_us)});
@@ -239,8 +219,7 @@ std::vector<Variation> WorkloadVariations::start_times() const {
                                                                      : Consequence::violation;
     if (varied_ == Varied::requests) all.effort = {0, 0, 0};
     all.statement = "Client.with({ at: \"100ms\" })";
-    all.is_irrelevant = !has_stated_time && all.cases.empty() && all.gap.empty() &&
-                        is_passive(initial_, *all.background, control_);
+    all.is_irrelevant = !has_stated_time && all.cases.empty() && all.gap.empty();
   }
   // Each client starts anywhere in its range, and so do the clients with one range together.
   std::map<Time, std::set<NodeId>> by_range;
@@ -261,49 +240,95 @@ std::vector<Variation> WorkloadVariations::start_times() const {
   return variations;
 }
 
-Time WorkloadVariations::distance_without_overlap_us() const {
-  return call_steps_us_.back() - call_steps_us_.front() + margin_us(own_);
-}
-
-// An overlap comes first. The next calls follow at once, after any fault, and after each expiry.
-std::vector<Time> WorkloadVariations::distances_us(const Exercised& exercised) const {
-  const Time margin = margin_us(own_);
-  std::set<Time> timers_us;
-  for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
-    if (length_us < longest_fault_of(scenario_)) timers_us.insert(length_us + length_us / 10);
-  }
-  std::vector<Time> distances{margin, distance_without_overlap_us(),
-                              longest_fault_of(scenario_) + margin};
+// An overlap comes first. The next calls follow at once, and after any fault.
+std::vector<Time> WorkloadVariations::near_distances_us() const {
+  const auto [margin_us, fault_us] = scale_;
+  std::vector<Time> distances{margin_us, call_steps_us_.back() - call_steps_us_.front() + margin_us,
+                              fault_us + margin_us};
   if (varied_ == Varied::requests) {
     const Time round_trip_us = 2 * check::slowest_link_us(own_);
-    distances = {2 * round_trip_us + margin, 4 * round_trip_us + margin, margin};
+    distances = {2 * round_trip_us + margin_us, 4 * round_trip_us + margin_us, margin_us};
   }
-  append_spread(timers_us, distances.size() + 4, distances);
-  append_spread(aligning_delays_us(call_steps_us_, call_steps_us_, margin), distances_max,
+  append_spread(aligning_delays_us(call_steps_us_, call_steps_us_, margin_us), distances_max,
                 distances);
   return distances;
 }
 
-bool WorkloadVariations::is_service(NodeId node) const {
+// A property may be meant only for the calls before such an expiry, which no fault outlasts.
+bool WorkloadVariations::is_long_expiry(NodeId node, Time length_us) const {
   const DesignInfo* design = initial_.protocol().design;
-  return design != nullptr && design->part_of(initial_.node_role(node)) == nullptr;
+  return varied_ == Varied::unstated && length_us >= scale_.fault_us &&
+         design->part_of(initial_.node_role(node)) != nullptr;
 }
 
-// It outlasts every fault, but a run can afford to wait for it.
-bool WorkloadVariations::is_long_timer(Time length_us) const {
-  return length_us >= longest_fault_of(scenario_) &&
-         length_us <= activity_.affordable_us(distance_steps_max);
-}
-
-// The first call may start a long timer of a service, whose work then meets the second call.
-std::vector<Time> WorkloadVariations::distances_to_timers_us(const Exercised& exercised) const {
-  const Time fault_us = longest_fault_of(scenario_);
-  std::vector<Time> distances;
+// The deadlines are those that the other calls set or meet, and those that only a fault lets fire.
+void WorkloadVariations::add_late_call(VariationKind kind, MovedCalls calls,
+                                       const Exercised& exercised) {
+  std::vector<Deadline> deadlines =
+      background_activity(initial_, calls.background(), activity_, control_).deadlines;
+  std::erase_if(deadlines, [](const Deadline& one) { return one.is_scheduled; });
   for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
-    if (is_service(timer.first) && is_long_timer(length_us))
-      distances.insert(distances.end(), {length_us, length_us - fault_us * 9 / 10});
+    const auto is_same = [&, timer = timer](const Deadline& one) {
+      return one.node == timer.first && fuzz::timer_size_class(one.length_us) == timer.second;
+    };
+    if (length_us <= activity_.affordable_us(unfired_timer_steps_max) &&
+        std::none_of(deadlines.begin(), deadlines.end(), is_same))
+      deadlines.push_back(
+          deadline_at(call_steps_us_.front() + length_us, own_, timer.first, length_us));
   }
-  return distances;
+  deadlines.resize(std::min(deadlines.size(), deadlines_per_call_max));
+  deadlines.push_back({call_steps_us_});  // a call may take another path after the other calls
+  calls.find_other_paths(initial_, deadlines, control_);
+  late_calls_.push_back({kind, std::move(calls), std::move(deadlines)});
+}
+
+// The clients of a group differ only in their numbers, so one of them stands for all.
+void WorkloadVariations::find_late_calls(const Exercised& exercised) {
+  for (const Input& request : second_requests()) {
+    if (!leaves_unstated(caller_of(request), "every")) continue;
+    const auto again = [this, request](Time delay_us) {
+      return with_second_call(request, delay_us);
+    };
+    add_late_call(VariationKind::second_call, moved_from(request.at_us, again), exercised);
+  }
+  for (const std::set<NodeId>& nodes : sequences()) {
+    MovedCalls later = moved_from(first_call_us(own_, nodes), [this, nodes](Time distance_us) {
+      return with_distance(own_, nodes, distance_us);
+    });
+    if (later.background().script != own_.script)
+      add_late_call(VariationKind::spacing, std::move(later), exercised);
+  }
+  for (const Client& client : clients_) {
+    if (client.may_move && clients_.size() > 1 && is_last_of_role(client))
+      add_late_call(VariationKind::spacing, moved_clients({client.node}), exercised);
+  }
+}
+
+// Adds the cases in which the calls of this kind race with the deadlines that pass the test.
+template <class Test>
+void WorkloadVariations::add_races(Variation& variation, VariationKind kind, Test test) const {
+  for (const LateCall& late : late_calls_) {
+    if (late.kind != kind) continue;
+    std::vector<Deadline> deadlines;
+    std::copy_if(late.deadlines.begin(), late.deadlines.end(), std::back_inserter(deadlines), test);
+    variation.backgrounds.push_back(late.calls.background());
+    for (const Time delay_us : late.calls.racing_delays_us(deadlines))
+      add_case(variation, late.calls.delayed_by(delay_us), own_);
+  }
+}
+
+// The first few races join the cases that get faults.
+Variation WorkloadVariations::with_races(Variation variation) const {
+  constexpr std::ptrdiff_t leading_near_cases = 3;
+  constexpr std::ptrdiff_t leading_races = 3;
+  std::vector<Setup>& cases = variation.cases;
+  const std::ptrdiff_t near_cases = std::ssize(cases);
+  add_races(variation, variation.kind, [this](const Deadline& one) {
+    return one.node == nobody || !is_long_expiry(one.node, one.length_us);
+  });
+  std::rotate(cases.begin() + std::min(near_cases, leading_near_cases), cases.begin() + near_cases,
+              cases.begin() + std::min(near_cases + leading_races, std::ssize(cases)));
+  return variation;
 }
 
 // One request for each kind of client that may call again. It has the time of the first call.
@@ -329,7 +354,7 @@ const DesignInfo::Part& WorkloadVariations::caller_of(const Input& request) cons
 Setup WorkloadVariations::with_second_call(Input request, Time distance_us) const {
   const DesignInfo::Part& caller = caller_of(request);
   const Time delay_us = leaves_unstated(caller, "every") ? distance_us : caller.call_interval_us;
-  request.at_us += delay_us;
+  request.at_us = std::min(request.at_us + delay_us, check::search_end_max_us);
   Setup setup = own_;
   setup.until_us += delay_us;
   check::insert_by_time(setup.script, std::move(request));
@@ -348,23 +373,25 @@ Variation WorkloadVariations::second_call(const std::vector<Time>& distances_us)
   return variation;
 }
 
-// A second call may take another path than the first, as after a cache hit. So each kind of client
-// also gets the distances that align the steps of its own second call.
-Variation WorkloadVariations::aligned_second_call(const std::vector<Time>& distances_us) const {
-  Variation variation = second_call(distances_us);
-  const Time apart_us = distance_without_overlap_us();
-  for (const Input& request : second_requests()) {
-    if (!leaves_unstated(caller_of(request), "every")) continue;
-    const Setup twice = with_second_call(request, apart_us);
-    std::vector<Time> steps_us = steps_beyond_us(initial_, twice, own_, twice.until_us, control_);
-    for (Time& step_us : steps_us) step_us -= apart_us;
-    std::vector<Time> all_us = distances_us;
-    append_spread(aligning_delays_us(call_steps_us_, steps_us, margin_us(own_)),
-                  all_us.size() + distances_max, all_us);
-    for (const Time distance_us : all_us)
-      add_case(variation, with_second_call(request, distance_us), own_);
+// The grader's requests form one sequence, and a design has one for each kind of client.
+std::vector<std::set<NodeId>> WorkloadVariations::sequences() const {
+  std::map<std::int32_t, std::set<NodeId>> by_role;
+  for (const Client& client : clients_) {
+    const std::int32_t role = varied_ == Varied::requests ? 0 : initial_.node_role(client.node);
+    if (client.may_respace) by_role[role].insert(client.node);
   }
-  return variation;
+  std::vector<std::set<NodeId>> all;
+  for (auto& [role, nodes] : by_role) all.push_back(std::move(nodes));
+  return all;
+}
+
+bool WorkloadVariations::is_last_of_role(const Client& client) const {
+  const auto is_later_peer = [&](const Client& other) {
+    return other.node > client.node &&
+           initial_.node_role(other.node) == initial_.node_role(client.node);
+  };
+  return varied_ != Varied::requests &&
+         std::none_of(clients_.begin(), clients_.end(), is_later_peer);
 }
 
 Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) const {
@@ -378,23 +405,12 @@ Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) con
     variation.effort = {.faults_per_case = 130, .random_runs = 0};
     variation.fault_model = with_only_delays(scenario_.fault_model);
   }
-  // The grader's requests form one sequence, and a design has one for each kind of client.
-  std::map<std::int32_t, std::set<NodeId>> sequences;
-  for (const Client& client : clients_) {
-    const std::int32_t role = varied_ == Varied::requests ? 0 : initial_.node_role(client.node);
-    if (client.may_respace) sequences[role].insert(client.node);
-  }
-  // The clients of a group differ only in their numbers, so one of them is moved first.
-  std::map<std::int32_t, NodeId> last_of_role;
-  for (const Client& client : clients_) last_of_role[initial_.node_role(client.node)] = client.node;
   for (const bool moves_last : {true, false}) {
     for (const Time distance_us : distances_us) {
-      for (const auto& [role, nodes] : sequences)
+      for (const std::set<NodeId>& nodes : sequences())
         add_case(variation, with_distance(own_, nodes, distance_us), own_);
       for (const Client& client : clients_) {
-        const bool is_last = varied_ != Varied::requests &&
-                             last_of_role[initial_.node_role(client.node)] == client.node;
-        if (client.may_move && clients_.size() > 1 && is_last == moves_last)
+        if (client.may_move && clients_.size() > 1 && is_last_of_role(client) == moves_last)
           add_case(variation, with_delayed_clients(own_, {client.node}, distance_us), own_);
       }
     }
@@ -402,22 +418,30 @@ Variation WorkloadVariations::spacing(const std::vector<Time>& distances_us) con
   return variation;
 }
 
-// A property may be meant only for the calls within one window, so this is an assumption.
-Variation WorkloadVariations::call_after_expiry(const Exercised& exercised) const {
-  std::set<Time> distances;
-  for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
-    if (!is_service(timer.first) && is_long_timer(length_us))
-      distances.insert(length_us + length_us / 10);
+// A failure after the expiry names an assumption. A failure only during the expiry is a race.
+void WorkloadVariations::add_calls_at_expiry(const LongTimer& expiry,
+                                             std::vector<Variation>& variations) const {
+  Variation late{.kind = VariationKind::late_call,
+                 .what = phrase("a call after {}", {expiry.name}),
+                 .assumption = phrase("no call comes after {}", {expiry.name}),
+                 .statement = "Client.with({ calls: …, at: …, every: … })",
+                 .effort = {.cases_with_faults = 1, .faults_per_case = 32, .random_runs = 0},
+                 .deadline_us = expiry.length_us};
+  Variation race = late;
+  race.what = phrase("a call that races with {}", {expiry.name});
+  race.consequence = Consequence::workload;
+  for (const VariationKind kind : {VariationKind::second_call, VariationKind::spacing}) {
+    add_races(race, kind, [&](const Deadline& one) {
+      return one.node == expiry.node &&
+             fuzz::timer_size_class(one.length_us) == fuzz::timer_size_class(expiry.length_us);
+    });
   }
-  const std::vector<Time> distances_us(distances.begin(), distances.end());
-  Variation variation = second_call(distances_us);
-  if (variation.cases.empty()) variation = spacing(distances_us);
-  variation.kind = VariationKind::late_call;
-  variation.what = phrase("a call after an expiry");
-  variation.consequence = Consequence::assumption;
-  variation.assumption = phrase("no call comes after an expiry");
-  variation.effort = {.cases_with_faults = 1, .faults_per_case = 32, .random_runs = 0};
-  return variation;
+  if (race.cases.empty()) return;  // no run can afford to wait for it
+  late.backgrounds = race.backgrounds;
+  for (const LateCall& call : late_calls_)
+    add_case(late, call.calls.delayed_by(expiry.length_us + expiry.length_us / 10), own_);
+  variations.push_back(std::move(late));
+  variations.push_back(std::move(race));
 }
 
 // The single faults of the scenario end before a deadline of days, and so miss the code behind it.
@@ -433,19 +457,17 @@ Variation WorkloadVariations::faults_in_late_code() const {
   longer.until_us += *times_us.rbegin();
   if (longer.until_us > check::search_end_max_us) return variation;
   variation.first_fault_us = *late;
-  variation.background = longer;
+  variation.backgrounds = {longer};
   variation.cases = {std::move(longer)};
   return variation;
 }
 
-std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) const {
+std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) {
   std::vector<Variation> variations;
-  if (!clients_.empty()) {
-    const std::vector<Time> distances = distances_us(exercised);
-    std::vector<Time> with_timers = distances_to_timers_us(exercised);
-    with_timers.insert(with_timers.begin(), distances.front());
-    with_timers.insert(with_timers.end(), distances.begin() + 1, distances.end());
-    variations = {aligned_second_call(with_timers), spacing(distances)};
+  if (!clients_.empty() && !std::exchange(has_moved_calls_, true)) {
+    find_late_calls(exercised);
+    const std::vector<Time> distances = near_distances_us();
+    variations = {with_races(second_call(distances)), with_races(spacing(distances))};
   }
   if (varied_ == Varied::unstated && declared_design(scenario_, initial_)) {
     if (!activity_.goes_idle) {
@@ -453,11 +475,14 @@ std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) co
                             .what = phrase("a wait of hours or days"),
                             .consequence = Consequence::violation,
                             .effort = {.random_runs = 0},
-                            .cases = {own_}});
+                            .cases = {own_},
+                            .is_forecast = true});
       variations.push_back(faults_in_late_code());
     }
-    if (!clients_.empty()) variations.push_back(call_after_expiry(exercised));
-    const Time patience_us = std::max(longest_fault_of(scenario_), seconds(30));
+    for (const LongTimer& timer : long_timers(exercised, scale_.fault_us)) {
+      if (is_long_expiry(timer.node, timer.length_us)) add_calls_at_expiry(timer, variations);
+    }
+    const Time patience_us = std::max(scale_.fault_us, seconds(30));
     if (const Time default_us = used_default_timeout_us(exercised); default_us > 0) {
       const std::string timeout = "\"" + format_duration(patience_us) + "\"";
       variations.push_back({.kind = VariationKind::timeout,

@@ -68,7 +68,11 @@ std::vector<CodeMark> code_marks(const Workspace& workspace, const DesignLoop& l
   if (loop.state().page == ResultPage::verdict) {
     const DesignVerdict* verdict = loop.current_verdict(workspace);
     if (verdict == nullptr) return {};
-    return marks_of_calls(verdict->result.calls, *code_of(workspace));
+    std::vector<CodeMark> marks = marks_of_calls(verdict->result.calls, *code_of(workspace));
+    // A green mark on a line would suggest that the bug is elsewhere.
+    if (verdict->result.outcome == VerifyOutcome::only_as_written)
+      std::erase_if(marks, [](const CodeMark& mark) { return mark.kind == CodeMark::Kind::tried; });
+    return marks;
   }
   const Explanation* explanation = workspace.sequence.explanation.get();
   if (explanation == nullptr) return {};

@@ -196,7 +196,12 @@ void DesignLoop::return_to_code(Workspace& workspace) {
 
 void DesignLoop::verify(Workspace& workspace, std::optional<std::int64_t> time_ms_max) {
   if (wants_result_) advance(workspace);
-  start_verification(workspace, time_ms_max.value_or(workspace.checker.verify_ms_max));
+  const std::int64_t time_ms = time_ms_max.value_or(workspace.checker.verify_ms_max);
+  const DesignVerdict* last = current_verdict(workspace);
+  if (time_ms_max && last != nullptr && last->result.outcome == VerifyOutcome::unfinished)
+    start_verification(workspace, time_ms, endless_finishing_ms);
+  else
+    start_verification(workspace, time_ms, time_ms == usual_verify_ms ? usual_finishing_ms : 0);
   if (!workspace.checker.task(JobKind::verify).job.is_running()) return;
   state_.verdict.reset();
   state_.page = ResultPage::steps;

@@ -40,9 +40,12 @@ DesignNotice unverified_notice(const Workspace& workspace) {
 }
 
 DesignNotice progress_notice(const JobProgress& progress) {
-  return {Icon::search, palette().sky, std::string(t("Verifying")),
-          t("{} and {} so far", {plural(progress.done, "{} run", "{} runs"),
-                                 plural(progress.states, "{} state", "{} states")})};
+  std::string text = t("{} and {} so far", {plural(progress.done, "{} run", "{} runs"),
+                                            plural(progress.states, "{} state", "{} states")});
+  if (progress.left > 0)
+    text += "; " + translated(plural(progress.left, "{} single fault is left",
+                                     "{} single faults are left"));
+  return {Icon::search, palette().sky, std::string(t("Verifying")), text};
 }
 
 // What a verdict adds to the failing run that is shown.

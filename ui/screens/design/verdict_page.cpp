@@ -68,23 +68,16 @@ class VerdictPage {
         is_doubtful_(is_verdict_doubtful(workspace, loop)),
         is_green_(verdict_sign(result_, is_doubtful_).ink == palette().green),
         is_narrow_(column.width() < px(520)),
-        shows_details_(loop.state().shows_details || result_.summary.empty()) {}
+        is_pass_(result_.standing == PropertyStatus::holds &&
+                 result_.outcome != VerifyOutcome::not_tested),
+        shows_details_(loop.state().shows_details || !is_pass_) {}
 
   std::string draw() {
     notice(outdated_notice(workspace_, loop_));
     headline();
-    if (result_.untried_faults > 0 && !is_doubtful_) {
-      notice(
-          DesignNotice{Icon::warning, palette().orange, std::string(t("The search is incomplete")),
-                       translated(plural(result_.untried_faults, "{} single fault remains untried.",
-                                         "{} single faults remain untried.")),
-                       t("Search longer"), "design:longer"});
-    }
-    varied_findings(Variation::Consequence::workload);
     properties();
-    varied_findings(Variation::Consequence::assumption);
-    if (!shows_details_) {
-      idle_code();
+    if (!shows_details_ && result_.outcome != VerifyOutcome::only_as_written) {
+      prominent_gaps();
       if (!result_.start_times.empty()) {
         signed_line(Icon::dot, palette().muted, Type::body, palette().muted,
                     capitalized(translated(result_.start_times)) + ".", column_.width());
@@ -92,7 +85,7 @@ class VerdictPage {
       }
     }
     if (!loop_.is_variation_replayed()) notice(replay_notice(workspace_, loop_));
-    if (!result_.summary.empty()) buttons();
+    if (is_pass_) buttons();
     if (shows_details_) details();
     return command_;
   }
@@ -144,32 +137,38 @@ class VerdictPage {
     column_.advance(std::max(0.f, place.bottom() - column_.y()));
   }
 
-  void varied_findings(Variation::Consequence consequence) {
+  // The variations under which the property fails. Its assumptions wait until the code is fixed.
+  std::vector<std::size_t> varied_findings(const JobFinding& property) const {
+    const bool hides_assumptions =
+        result_.outcome == VerifyOutcome::only_as_written && !shows_details_;
+    std::vector<std::size_t> varied;
     for (std::size_t i = 0; i < result_.findings.size(); ++i) {
       const JobFinding& finding = result_.findings[i];
-      if (finding.consequence != consequence) continue;
-      column_.skip(8);
-      const bool is_assumption = consequence == Variation::Consequence::assumption;
-      const Rect place = place_of_button(t("Show the run"));
-      const float width = column_.width() - place.w - px(10);
-      const VerdictSign sign = verdict_sign(finding, is_doubtful_);
-      signed_line(
-          sign.icon, sign.ink, is_assumption ? Type::body : Type::strong, palette().text,
-          t("“{}” {}.", {capitalized(translated_name(finding.name.english())), finding.verdict}),
-          width);
-      if (!is_assumption)
-        text(px(22), width - px(22), Type::body, palette().text, translated(finding.why));
-      if (!is_assumption || shows_details_)
-        text(px(22), width - px(22), Type::caption, palette().muted, translated(finding.advice));
-      show_button(i, place);
+      if (finding.is_varied() && finding.name == property.name &&
+          !(hides_assumptions && finding.consequence == Variation::Consequence::assumption))
+        varied.push_back(i);
     }
+    return varied;
+  }
+
+  void varied_finding(std::size_t index) {
+    const JobFinding& finding = result_.findings[index];
+    const bool is_assumption = finding.consequence == Variation::Consequence::assumption;
+    const Rect place = place_of_button(t("Show the run"));
+    const float width = column_.width() - place.w - px(32);
+    text(px(22), width, Type::body, palette().text, capitalized(translated(finding.verdict)) + ".");
+    if (!is_assumption) text(px(22), width, Type::body, palette().text, translated(finding.why));
+    if (!is_assumption || shows_details_)
+      text(px(22), width, Type::caption, palette().muted, translated(finding.advice));
+    show_button(index, place);
     column_.skip(8);
   }
 
-  // Code that never ran, or never succeeded, can make a pass worthless.
-  void idle_code() {
+  // Code that never ran, or a wait that was never simulated, can make a pass worthless.
+  void prominent_gaps() {
+    column_.skip(8);
     for (const Gap& gap : result_.gaps) {
-      if (!gap.is_idle_code) continue;
+      if (!gap.is_prominent) continue;
       signed_line(Icon::warning, palette().orange, Type::body, palette().text,
                   translated(gap.label + ": " + gap.what), column_.width());
       column_.skip(8);
@@ -185,8 +184,10 @@ class VerdictPage {
     };
     add("design:details",
         {.icon = shows_details_ ? Icon::chevron_up : Icon::chevron_down, .label = t("Details")});
-    if (is_green_ && verdict_sign(result_, false).icon == Icon::tilde)
-      add("design:longer", {.icon = Icon::search, .label = t("Search longer")});
+    const bool is_unfinished = result_.outcome == VerifyOutcome::unfinished;
+    if (!is_doubtful_ && (is_unfinished || result_.outcome == VerifyOutcome::sampled))
+      add("design:longer",
+          {.icon = Icon::search, .label = t("Search longer"), .loud = is_unfinished});
   }
 
   void details() {
@@ -210,11 +211,17 @@ class VerdictPage {
       const bool is_violated = finding.standing == PropertyStatus::violated;
       const Rect place = place_of_button(t("Show the run"));
       const float width = column_.width() - (is_violated ? place.w + px(10) : 0);
-      const VerdictSign sign =
+      VerdictSign sign =
           verdict_sign(finding.standing, finding.expected, finding.is_sampled,
                        is_doubtful_ || (!is_green_ && result_.standing == PropertyStatus::holds));
+      const std::vector<std::size_t> varied = varied_findings(finding);
+      for (const std::size_t index : varied) {
+        if (result_.findings[index].consequence == Variation::Consequence::workload)
+          sign = verdict_sign(result_.findings[index], is_doubtful_);
+      }
       signed_line(sign.icon, sign.ink, Type::strong, palette().text,
                   capitalized(translated_name(finding.name.english())), width);
+      for (const std::size_t index : varied) varied_finding(index);
       if (!shows_details_) {
         column_.skip(4);
         continue;
@@ -312,6 +319,7 @@ class VerdictPage {
   bool is_doubtful_;
   bool is_green_;
   bool is_narrow_;
+  bool is_pass_;
   bool shows_details_;  // a pass hides its counts until the user asks for them
   std::string command_;
 };
@@ -321,10 +329,11 @@ class VerdictPage {
 DesignNotice verdict_headline(const Workspace& workspace, const DesignLoop& loop) {
   const JobResult& result = loop.state().verdict->result;
   const VerdictSign sign = verdict_sign(result, is_verdict_doubtful(workspace, loop));
-  const bool has_summary = !result.summary.empty() && result.untried_faults == 0 &&
-                           !is_verdict_doubtful(workspace, loop);
-  return {sign.icon, sign.ink,
-          has_summary ? translated(result.summary) : headline_text(result.headline)};
+  const bool is_contradicted =
+      loop.contradicts_verdict() && result.standing == PropertyStatus::holds;
+  if (is_contradicted)
+    return {sign.icon, sign.ink, std::string(t("Not done: a known run still fails"))};
+  return {sign.icon, sign.ink, headline_text(result.headline)};
 }
 
 std::string verdict_page(Workspace& workspace, const DesignLoop& loop, const Rect& rect) {

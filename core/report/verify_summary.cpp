@@ -1,0 +1,147 @@
+#include "core/report/verify_summary.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <utility>
+
+#include "core/report/check_text.h"
+#include "core/report/variation_report.h"
+#include "core/report/verify_gaps_report.h"
+#include "core/report/verify_report.h"
+
+namespace netsplit {
+namespace {
+
+template <class Test>
+std::vector<const VerifiedProperty*> properties_where(const VerifyReport& report, Test test) {
+  std::vector<const VerifiedProperty*> found;
+  for (const VerifiedProperty& property : report.properties) {
+    if (test(property)) found.push_back(&property);
+  }
+  return found;
+}
+
+std::vector<const VerifiedProperty*> properties_with(const VerifyReport& report,
+                                                     VerifiedProperty::Status status) {
+  return properties_where(report,
+                          [&](const VerifiedProperty& one) { return one.status() == status; });
+}
+
+Phrase broken_headline(const VerifyReport& report) {
+  const auto failed = properties_where(report, [](const auto& one) { return one.fails(); });
+  if (std::any_of(failed.begin(), failed.end(),
+                  [](const auto* one) { return one->is_error_check(); }))
+    return phrase("Broken: the code throws an error");
+  if (failed.size() == 1) return phrase("Broken: {} is violated", {supplied(failed.front()->name)});
+  return phrase("Broken: {} properties are violated", {failed.size()});
+}
+
+Phrase untested_headline(const VerifyReport& report) {
+  const auto untested = properties_with(report, VerifiedProperty::Status::not_tested);
+  if (untested.empty())
+    return phrase("Not tested: the code threw no error, but you need a property of your own");
+  const VerifiedProperty& first = *untested.front();
+  const Phrase why = verdict_from(first).why_not_tested;
+  if (first.is_error_check()) return phrase("Not tested: {}", {why});
+  return phrase("Not tested: {}, because {}", {supplied(first.name), why});
+}
+
+Phrase as_written_headline(const VerifyReport& report) {
+  const TriedVariation& first =
+      *failed_variations(report, Variation::Consequence::workload).front();
+  return phrase("Not done: correct only as written, because {} fails with {}",
+                {supplied(first.violated->name), first.what});
+}
+
+Phrase unfinished_headline(const VerifyReport& report) {
+  if (!can_finish(report)) {
+    return phrase(
+        "Not finished: the runs are too long to try every single fault; use fewer calls or nodes");
+  }
+  if (report.lacks_single_faults()) {
+    return plural(report.single_faults.pending, "Not finished: at least {} single fault is untried",
+                  "Not finished: at least {} single faults are untried");
+  }
+  const auto pending = std::find_if(report.variations.begin(), report.variations.end(),
+                                    [](const TriedVariation& one) { return one.is_pending; });
+  return phrase("Not finished: too few runs have tried {}", {pending->what});
+}
+
+Phrase proved_headline(const VerifyReport& report) {
+  const auto proved = properties_with(report, VerifiedProperty::Status::holds);
+  if (proved.empty()) return phrase("Done: every property behaves as expected");
+  const VerifiedProperty& weakest = **std::min_element(
+      proved.begin(), proved.end(),
+      [](const auto* a, const auto* b) { return a->proof->strength() < b->proof->strength(); });
+  const Phrase text = phrase("Done: proved for {}", {proof_scope(weakest)});
+  check::FaultSet sampled = 0;
+  for (const VerifiedProperty* property : proved) sampled |= property->sampled();
+  if (sampled == 0) return text;
+  return phrase("{}, except that these faults were only sampled: {}",
+                {text, fault_kinds_phrase(sampled)});
+}
+
+Phrase with_conditions(Phrase headline, const VerifyReport& report) {
+  const std::size_t assumptions =
+      failed_variations(report, Variation::Consequence::assumption).size();
+  if (assumptions > 0) {
+    headline +=
+        plural(assumptions, "; this relies on {} assumption", "; this relies on {} assumptions");
+  }
+  const std::size_t expected = properties_with(report, VerifiedProperty::Status::violated).size();
+  if (expected > 0) {
+    headline += plural(expected, "; {} property is violated, as expected",
+                       "; {} properties are violated, as expected");
+  }
+  const std::vector<Gap> gaps = gaps_of(report);
+  if (std::any_of(gaps.begin(), gaps.end(), [](const Gap& gap) { return gap.is_prominent; }))
+    headline += phrase("; but read the gaps below");
+  return headline;
+}
+
+}  // namespace
+
+bool can_finish(const VerifyReport& report) {
+  const fuzz::SingleFaultReport& single = report.single_faults;
+  return !report.lacks_single_faults() || (!single.is_truncated && single.pending > 0);
+}
+
+Phrase verify_headline(const VerifyReport& report) {
+  switch (report.outcome()) {
+    case VerifyOutcome::broken:
+      return broken_headline(report);
+    case VerifyOutcome::not_tested:
+      return untested_headline(report);
+    case VerifyOutcome::only_as_written:
+      return as_written_headline(report);
+    case VerifyOutcome::unfinished:
+      return unfinished_headline(report);
+    case VerifyOutcome::sampled:
+      return with_conditions(
+          phrase("Done, without a proof: every single fault was tried, and the rest was sampled"),
+          report);
+    case VerifyOutcome::proved:
+      break;
+  }
+  return with_conditions(proved_headline(report), report);
+}
+
+std::vector<CoverageLine> brief_coverage(const Scenario& scenario, const VerifyReport& report) {
+  std::vector<CoverageLine> lines;
+  // These lines matter only once the code needs no further change.
+  if (report.outcome() == VerifyOutcome::only_as_written) return lines;
+  std::vector<Phrase> assumptions;
+  for (const TriedVariation* one : failed_variations(report, Variation::Consequence::assumption))
+    assumptions.push_back(one->assumption);
+  if (!assumptions.empty()) lines.push_back({phrase("Relies on"), joined(assumptions, "; ")});
+  for (CoverageLine& line : verify_caveats(scenario, report)) {
+    if (lines.size() < brief_lines_max)
+      lines.push_back(std::move(line));
+    else
+      lines.back().text += ". " + line.label + ": " + line.text;
+  }
+  return lines;
+}
+
+}  // namespace netsplit
