@@ -413,6 +413,14 @@ Status Recorder::read_log(std::size_t from) {
       if (last) return cut();
       return fault(line, "the line ends early; expected process, type, function and value");
     }
+    const std::optional<RecordedTime> time = read_time(one.substr(0, one.find_first_of(" \t")));
+    if (time && time->notation != RecordedTime::Notation::number &&
+        *time < std::exchange(latest_time_, *time)) {
+      history_.warnings.add(
+          phrase("The time goes backwards on line {}. The events of a text log are ordered by "
+                 "their lines.",
+                 {line}));
+    }
     RecordedLine event;
     event.process = found->process;
     event.type = lower_case(found->type);

@@ -26,7 +26,7 @@ Phrase how_to_fix(Variation::Kind kind) {
     case Variation::Kind::second_call:
       return phrase(
           "Make the calls safe to overlap and to repeat, for example with a conditional write, a "
-          "lock on the row, or an idempotency key that both calls share.");
+          "fencing token, or an idempotency key that both calls share.");
     case Variation::Kind::timeout:
       return phrase(
           "Make a slow call harmless, for example with a conditional write or a fencing token.");

@@ -124,7 +124,14 @@ Phrase verify_headline(const VerifyReport& report) {
     case VerifyOutcome::proved:
       break;
   }
-  return with_conditions(proved_headline(report), report);
+  Phrase headline = proved_headline(report);
+  const auto is_sampled_workload = [](const TriedVariation& one) {
+    return one.status == TriedVariation::Status::passed &&
+           one.consequence != Variation::Consequence::assumption;
+  };
+  if (std::any_of(report.variations.begin(), report.variations.end(), is_sampled_workload))
+    headline += phrase("; other workloads were only sampled");
+  return with_conditions(std::move(headline), report);
 }
 
 std::vector<CoverageLine> brief_coverage(const Scenario& scenario, const VerifyReport& report) {

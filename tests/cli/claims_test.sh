@@ -34,6 +34,12 @@ answers 1 "Broken: kept is violated" during-migration.js --runs 200
 answers 1 "Broken: the code throws an error" throws-later.js --runs 200
 prints "line 3"
 
+# A lease expires only under a fault, and a renewal moves that deadline.
+answers 0 "Not done: correct only as written" renewed-lease.js --runs 3000
+edit renewed-lease.js 's/n\])/n], { ifMatch: old.etag })/'
+answers 0 "Done: proved" edited.js --runs 3000
+prints "other workloads were only sampled"
+
 # A forecast decides nothing.
 answers 3 "Not tested: sent" daily-job.js --runs 20
 answers 3 "Not tested: released" slow-reaper.js --runs 20

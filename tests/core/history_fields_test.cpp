@@ -85,6 +85,10 @@ TEST_CASE("history fields: a time that cannot be used gets a warning") {
               "The time on line 6 has another notation"));
   CHECK(warns(stale_by_time("index", {"1", "2", "3", "4", "5", "6"}),
               "The index goes backwards on line 6"));
+  CHECK(warns("2031-05-06T10:00:02 0 :invoke :write 1\n2031-05-06T10:00:01 0 :ok :write 1\n",
+              "The time goes backwards on line 2"));
+  CHECK(
+      warnings("1 :invoke :write 1\n0 :invoke :write 2\n1 :ok :write 1\n0 :ok :write 2\n").empty());
 }
 
 TEST_CASE("history fields: names may have any letter case") {

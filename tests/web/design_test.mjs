@@ -49,7 +49,6 @@ const replay_is = (at, outcome) => at.shows(({ design }) => design.replay === ou
 for (const [device, viewport] of [['laptop', { width: 1366, height: 768 }], ['phone', { width: 390, height: 844 }]]) {
   lab.test(`on a ${device}, the double charge is found, survives a wrong fix, and passes with the right one`, async (at) => {
     await begin(at, 'checkout', 'Checkout');
-    await at.command('check_set', 'seconds=3');
     await at.press('check');
     await at.shows((state) => state.sequence?.property === 'charged_at_most_once', 'the finding opens');
     if (device === 'phone') await at.press('tab.code');

@@ -57,6 +57,16 @@ void MovedCalls::find_other_paths(const Session& initial, const std::vector<Dead
   }
 }
 
+std::vector<Time> MovedCalls::delays_after_us(const std::vector<Deadline>& deadlines) const {
+  std::vector<Time> delays_us;
+  for (const Deadline& deadline : deadlines) {
+    const Time delay_us = deadline.steps_us.back() - paths_.front().steps_us.front();
+    if (delay_us > 0 && deadline.length_us > 0 && deadline.length_us < scale_.fault_us)
+      delays_us.push_back(delay_us + scale_.margin_us);
+  }
+  return delays_us;
+}
+
 std::vector<Time> MovedCalls::racing_delays_us(const Deadline& deadline) const {
   const auto [margin_us, fault_us] = scale_;
   const std::vector<Time>& usual_us = paths_.front().steps_us;

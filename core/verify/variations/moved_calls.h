@@ -35,6 +35,9 @@ class MovedCalls {
   void find_other_paths(const Session& initial, const std::vector<Deadline>& deadlines,
                         const SearchControl& control);
 
+  // The delays that begin the calls once each timer has fired, while a fault can still hold up the
+  // call that has set it.
+  std::vector<Time> delays_after_us(const std::vector<Deadline>& deadlines) const;
   // Every prefix of the result has the most promising delays of each deadline.
   std::vector<Time> racing_delays_us(const std::vector<Deadline>& deadlines) const;
 

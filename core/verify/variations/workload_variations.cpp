@@ -267,16 +267,24 @@ void WorkloadVariations::add_late_call(VariationKind kind, MovedCalls calls,
   std::vector<Deadline> deadlines =
       background_activity(initial_, calls.background(), activity_, control_).deadlines;
   std::erase_if(deadlines, [](const Deadline& one) { return one.is_scheduled; });
+  deadlines.resize(std::min(deadlines.size(), deadlines_per_call_max));
+  std::vector<Deadline> unfired;
   for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
     const auto is_same = [&, timer = timer](const Deadline& one) {
       return one.node == timer.first && fuzz::timer_size_class(one.length_us) == timer.second;
     };
-    if (length_us <= activity_.affordable_us(unfired_timer_steps_max) &&
-        std::none_of(deadlines.begin(), deadlines.end(), is_same))
-      deadlines.push_back(
-          deadline_at(call_steps_us_.front() + length_us, own_, timer.first, length_us));
+    if (length_us > activity_.affordable_us(unfired_timer_steps_max) ||
+        std::any_of(deadlines.begin(), deadlines.end(), is_same))
+      continue;
+    // Any step of the calls may have set or renewed it.
+    Deadline& added = unfired.emplace_back(
+        deadline_at(call_steps_us_.front() + length_us, own_, timer.first, length_us));
+    added.steps_us.push_back(std::max(added.steps_us.back(), call_steps_us_.back() + length_us));
   }
-  deadlines.resize(std::min(deadlines.size(), deadlines_per_call_max));
+  std::stable_sort(unfired.begin(), unfired.end(),
+                   [](const Deadline& a, const Deadline& b) { return a.length_us > b.length_us; });
+  unfired.resize(std::min(unfired.size(), deadlines_per_call_max));
+  deadlines.insert(deadlines.begin(), unfired.begin(), unfired.end());
   deadlines.push_back({call_steps_us_});  // a call may take another path after the other calls
   calls.find_other_paths(initial_, deadlines, control_);
   late_calls_.push_back({kind, std::move(calls), std::move(deadlines)});
@@ -307,20 +315,30 @@ void WorkloadVariations::find_late_calls(const Exercised& exercised) {
 // Adds the cases in which the calls of this kind race with the deadlines that pass the test.
 template <class Test>
 void WorkloadVariations::add_races(Variation& variation, VariationKind kind, Test test) const {
+  std::vector<std::pair<const MovedCalls*, std::vector<Time>>> delays_by_call;
+  std::size_t longest = 0;
   for (const LateCall& late : late_calls_) {
     if (late.kind != kind) continue;
     std::vector<Deadline> deadlines;
     std::copy_if(late.deadlines.begin(), late.deadlines.end(), std::back_inserter(deadlines), test);
     variation.backgrounds.push_back(late.calls.background());
+    std::vector<Time> delays_us = late.calls.delays_after_us(deadlines);
     for (const Time delay_us : late.calls.racing_delays_us(deadlines))
-      add_case(variation, late.calls.delayed_by(delay_us), own_);
+      delays_us.push_back(delay_us);
+    longest = std::max(longest, delays_us.size());
+    delays_by_call.emplace_back(&late.calls, std::move(delays_us));
+  }
+  for (std::size_t i = 0; i < longest; ++i) {
+    for (const auto& [calls, delays_us] : delays_by_call) {
+      if (i < delays_us.size()) add_case(variation, calls->delayed_by(delays_us[i]), own_);
+    }
   }
 }
 
 // The first few races join the cases that get faults.
 Variation WorkloadVariations::with_races(Variation variation) const {
   constexpr std::ptrdiff_t leading_near_cases = 3;
-  constexpr std::ptrdiff_t leading_races = 3;
+  constexpr std::ptrdiff_t leading_races = 6;
   std::vector<Setup>& cases = variation.cases;
   const std::ptrdiff_t near_cases = std::ssize(cases);
   add_races(variation, variation.kind, [this](const Deadline& one) {
