@@ -160,7 +160,8 @@ bool is_key_of_micro_operation(std::string_view value, std::string_view previous
   constexpr std::array<std::string_view, 6> functions{"r", "w", "append", "read", "write", "send"};
   if (!take_prefix(previous, ':') && take_prefix(previous, '"') && !previous.empty())
     previous.remove_suffix(1);
-  if (std::find(functions.begin(), functions.end(), previous) != functions.end()) return true;
+  if (std::find(functions.begin(), functions.end(), lower_case(previous)) != functions.end())
+    return true;
   const auto end = static_cast<std::size_t>(atom.data() - value.data()) + atom.size();
   return value.substr(end).starts_with(" [");
 }

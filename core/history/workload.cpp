@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "core/base/spelling.h"
+
 namespace netsplit::check {
 namespace {
 
@@ -23,7 +25,8 @@ Span parts_of(const RecordedOperation& operation) {
 
 bool is_done_by_transactions(const Datum& function) {
   constexpr std::array<std::string_view, 5> known{"r", "w", "append", "read", "write"};
-  return function.is_name() && std::find(known.begin(), known.end(), function.text) != known.end();
+  return function.is_name() &&
+         std::find(known.begin(), known.end(), lower_case(function.text)) != known.end();
 }
 
 bool uses(const RecordedHistory& history, std::string_view function) {
@@ -50,7 +53,8 @@ Datum first_answer_to(const RecordedHistory& history, std::string_view function,
 bool is_part_of_log(const std::vector<Datum>& parts) {
   if (parts.empty() || parts[0].items.empty()) return false;
   const Datum& function = parts[0].items[0];
-  return function.is_name() && (function.text == "send" || function.text == "poll");
+  const std::string name = lower_case(function.text);
+  return function.is_name() && (name == "send" || name == "poll");
 }
 
 // Transactions are told from the first one. Registers whose values are written more than once are
@@ -64,7 +68,7 @@ Workload transaction_workload_of(const RecordedHistory& history) {
     const Datum transaction = unwrapped_transaction(std::move(asked).value());
     if (!is_transaction(transaction)) continue;
     for (const Datum& part : transaction.items) {
-      const std::string& function = part.items[0].text;
+      const std::string function = lower_case(part.items[0].text);
       if (function == "append") return Workload::list_append;
       if (function != "w" && function != "write") continue;
       const bool fresh =
@@ -91,7 +95,7 @@ std::optional<Workload> workload_named(std::string_view name) {
 bool is_transaction(const Datum& value) {
   if (value.kind != Datum::Kind::list || value.items.empty()) return false;
   return std::all_of(value.items.begin(), value.items.end(), [&](const Datum& part) {
-    const bool short_read = part.is_list_of(2) && part.items[0].text.starts_with('r');
+    const bool short_read = part.is_list_of(2) && lower_case(part.items[0].text).starts_with('r');
     return (part.is_list_of(3) || short_read) && is_done_by_transactions(part.items[0]);
   });
 }

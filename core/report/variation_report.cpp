@@ -106,7 +106,7 @@ std::vector<Gap> untried_variations(const VerifyReport& report) {
       gaps.push_back({phrase("Not simulated"),
                       phrase("{}; only a forecast that skips the polling has passed", {one.what}),
                       {},
-                      report.reads_clock});
+                      report.may_depend_on_hour});
     }
     if (!is_untried(one)) continue;
     if (!one.gap.empty()) gaps.push_back({phrase("Not tried"), one.gap, {}, true});

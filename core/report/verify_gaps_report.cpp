@@ -103,6 +103,13 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
           phrase("{} can stay false until {}", {supplied(one.name), one.awaited_timer}));
   }
   add(phrase("Slow recovery"), joined(waits, "; "));
+  for (const VerifiedProperty& one : report.properties) {
+    if (!one.needs_sorted_keys) continue;
+    add(phrase("Sorted keys"),
+        phrase("{} fails if it sees the keys of a Map, Set or object in the order of insertion, as "
+               "in Node.js; keep the keys in an array, or sort them in the property",
+               {supplied(one.name)}));
+  }
   for (Gap& gap : lines) gap.is_prominent = true;
   add(phrase("Never reached"), names_phrase(report.not_reached));
   if (report.verdict() != RunVerdict::as_expected) return lines;

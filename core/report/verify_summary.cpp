@@ -54,7 +54,15 @@ Phrase as_written_headline(const VerifyReport& report) {
                 {supplied(first.violated->name), first.what});
 }
 
+const TriedVariation* out_of_reach(const VerifyReport& report) {
+  const auto found = std::find_if(report.variations.begin(), report.variations.end(),
+                                  [](const TriedVariation& one) { return one.is_out_of_reach(); });
+  return found == report.variations.end() ? nullptr : &*found;
+}
+
 Phrase unfinished_headline(const VerifyReport& report) {
+  if (const TriedVariation* distant = out_of_reach(report))
+    return phrase("Not finished: no run has tried {}", {distant->gap});
   if (!can_finish(report)) {
     return phrase(
         "Not finished: the runs are too long to try every single fault; use fewer calls or nodes");
@@ -104,7 +112,8 @@ Phrase with_conditions(Phrase headline, const VerifyReport& report) {
 
 bool can_finish(const VerifyReport& report) {
   const fuzz::SingleFaultReport& single = report.single_faults;
-  return !report.lacks_single_faults() || (!single.is_truncated && single.pending > 0);
+  return out_of_reach(report) == nullptr &&
+         (!report.lacks_single_faults() || (!single.is_truncated && single.pending > 0));
 }
 
 Phrase verify_headline(const VerifyReport& report) {

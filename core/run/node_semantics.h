@@ -12,15 +12,16 @@ namespace netsplit {
 
 // The second script differs only in this last line, so it has the same lines and offsets.
 inline constexpr std::string_view node_semantics_line = "\n//# semantics: Node.js";
+// Properties may rely on the documented order, so they get that of Node.js only with this line.
+inline constexpr std::string_view node_properties_line = "\n//# semantics: Node.js, in properties";
 
 inline bool has_node_semantics(std::string_view source) {
-  return source.ends_with(node_semantics_line);
+  return source.ends_with(node_semantics_line) || source.ends_with(node_properties_line);
 }
 
 // Requires: the setup has a script.
-inline Setup with_node_semantics(Setup setup) {
-  setup.code.text =
-      std::make_shared<const std::string>(*setup.code.text + std::string(node_semantics_line));
+inline Setup with_node_semantics(Setup setup, std::string_view line = node_semantics_line) {
+  setup.code.text = std::make_shared<const std::string>(*setup.code.text + std::string(line));
   return setup;
 }
 

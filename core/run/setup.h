@@ -68,6 +68,11 @@ struct Code {
 inline constexpr std::string_view script_protocol = "script";
 inline constexpr std::size_t code_bytes_max = 1 << 20;
 
+// Midnight UTC on 1 January 2026. That day is a Thursday like the first day of 1970, so days and
+// weeks begin at the same times of a run with either date.
+inline constexpr std::int64_t usual_start_date_ms = 1'767'225'600'000;
+inline constexpr std::int64_t start_date_max_ms = 8'000'000'000'000;
+
 struct Setup {
   std::string protocol;
   Code code;
@@ -83,6 +88,7 @@ struct Setup {
   std::vector<RandomRequests> workload;
   // The defaults of a design that this run changes, as a JSON object; usually empty.
   std::string defaults;
+  std::int64_t start_date_ms = usual_start_date_ms;  // a script's Date.now() at the time 0
   friend bool operator==(const Setup&, const Setup&) = default;
 };
 

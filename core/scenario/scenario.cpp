@@ -5,6 +5,7 @@
 
 #include "core/base/plain_text.h"
 #include "core/programs/recording/recording.h"
+#include "core/run/clock_constants.h"
 #include "core/run/generator_switch.h"
 #include "core/run/random_requests.h"
 #include "core/scenario/challenges/challenge_json.h"
@@ -32,7 +33,7 @@ const std::vector<std::string>& scenario_keys() {
       "stagings", "positions", "compare",     "next",       "speed",       "original",
       "views",    "takeaway",  "lesson_view", "claims",     "fault_model", "zones",
       "workload", "challenge", "recording",   "playground", "regression",  "trace_hash",
-      "defaults"};
+      "defaults", "start_date"};
   return keys;
 }
 
@@ -138,6 +139,11 @@ void read_around(const JsonCursor& root, SetupNames& names, Scenario& scenario) 
   if (const auto at = root.find("speed")) scenario.speed_ppm = read_speed(*at);
 }
 
+bool uses_start_date(const Setup& setup) {
+  return setup.protocol == script_protocol && setup.code.text != nullptr &&
+         mentions_date(*setup.code.text);
+}
+
 const ProtocolInfo* read_protocol(const JsonCursor& root, Setup& setup) {
   const auto code = root.find("code");
   if (const auto events = root.find("recording")) {
@@ -158,6 +164,10 @@ const ProtocolInfo* read_protocol(const JsonCursor& root, Setup& setup) {
     if (!code) defaults->fail(phrase("only a design with parts has defaults"));
     setup.defaults = compact_json(defaults->json());
   }
+  // Files from before this key keep their clock, which started at 0.
+  const auto date = root.find("start_date");
+  const std::int64_t date_ms = date ? date->integer(0, start_date_max_ms) : 0;
+  if (uses_start_date(setup)) setup.start_date_ms = date_ms;
   if (root.failed()) return nullptr;
   const Result<ProtocolEntry> entry = protocol_of(setup);
   if (entry) return entry.value().info;
@@ -286,6 +296,7 @@ Json scenario_json(const Scenario& scenario) {
   Json parameters = parameters_json(setup.parameters, *entry.value().info);
   if (!parameters.empty()) json["parameters"] = std::move(parameters);
   if (!setup.defaults.empty()) json["defaults"] = Json::parse(setup.defaults);
+  if (setup.start_date_ms != 0 && uses_start_date(setup)) json["start_date"] = setup.start_date_ms;
   json["nodes"] = nodes_json(setup.nodes);
   if (setup.network != NetworkSpec{}) json["network"] = network_json(setup.network);
   if (!setup.links.empty()) json["links"] = links_json(setup.links, names);

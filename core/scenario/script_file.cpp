@@ -76,6 +76,7 @@ Result<Scenario> scenario_of_script(std::string_view source, std::string_view wh
   json["netsplit"] = format_version;
   json["protocol"] = script_protocol;
   json["code"] = source;
+  if (!json.contains("start_date")) json["start_date"] = usual_start_date_ms;
   if (!json.contains("title")) json["title"] = info.title;
   if (!json.contains("nodes")) {
     json["nodes"] = Json::array();
@@ -111,6 +112,7 @@ Result<Scenario> with_script(const Scenario& scenario, std::string_view source, 
   Json json = scenario_json(scenario);
   json["protocol"] = script_protocol;
   json["code"] = source;
+  json["start_date"] = scenario.setup.start_date_ms;
   // The scenario chose among the views of the compiled protocol, which the script does not offer.
   if (before.name != script_protocol) {
     json.erase("views");

@@ -530,6 +530,7 @@ interface SeenDatabase {
 }
 interface SeenCache {
   /** Returns the key's value. */ value(key: Key): any;
+  /** Returns whether the key exists and has a ttl. */ expires(key: Key): boolean;
   /** The entries, whose keys are strings. */ readonly entries: Map<string, any>;
 }
 interface SeenQueue {
@@ -682,6 +683,7 @@ declare module "netsplit/parts" {
   export function design(nodes: Record<string, Role | [Role, number]>, options?: {
     /** How long a crash, pause or delay may last. The default is at least one minute. */ longestFault?: Duration;
     /** How far a service's wall clock can jump at a time. */ clockSkew?: Duration;
+    /** The value of `Date.now()` at the start. The default is midnight UTC on 1 January 2026. */ startDate?: number;
     /** The length of a run. */ until?: Duration;
     /** Replaces the scenario's network, in which each message takes 50 ms. */ network?: object;
     /** Replaces the faults that `verify` may inject. */ faultModel?: any;

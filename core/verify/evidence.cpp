@@ -38,6 +38,10 @@ Phrase weakness_of_sample(const Evidence& evidence) {
     return plural(evidence.random_runs_made, "it was not reached in {} random run",
                   "it was not reached in {} random runs");
   }
+  if (evidence.has_undecided_runs && !evidence.long_deadline.empty()) {
+    return phrase("some runs took too many steps to decide it; shorten {}, or look for a livelock",
+                  {evidence.long_deadline});
+  }
   if (evidence.has_undecided_runs)
     return phrase(
         "some runs took too many steps to decide it; look for a livelock, or shorten a long timer "

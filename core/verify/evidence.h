@@ -81,8 +81,11 @@ struct Evidence {
   bool has_unconfirmed_path = false;
   // The line at which Node.js runs the script differently, although without a violation.
   Phrase node_difference;
+  // A run violates it if the property itself gets the keys in their order of insertion.
+  bool needs_sorted_keys = false;
   // A long timer until which the property was false in a run after its fault had ended.
   Phrase awaited_timer;
+  Phrase long_deadline;  // that the code stores, and that may explain the undecided runs
   // Why the runs and the proof say nothing, such as an error or a property with nothing to check.
   Phrase obstacle;
   VerifyStop stop = VerifyStop::cancelled;

@@ -52,9 +52,10 @@ constexpr std::uint64_t script_step_work = 5;
 constexpr std::uint64_t runs_min = 200;
 // The random runs have found something new if their abstract states have grown by a twentieth.
 constexpr std::uint64_t news_divisor = 20;
+constexpr std::int64_t after_failure_ms = 2'000;
 constexpr std::uint64_t saturated_runs_min = 5'000;
 // Each such run takes many steps, and no further run can turn the verdict into a pass.
-constexpr std::uint64_t undecided_runs_max = 16;
+constexpr std::uint64_t undecided_runs_max = 8;
 constexpr std::uint64_t checker_turn_work = 250;
 constexpr std::int64_t memory_shares = 3;  // the fuzzer and the two model checkers
 
@@ -165,6 +166,7 @@ class Verifier {
       }
       exclude_decided();
       plan_node_stage();
+      shorten_after_failure();
     }
     report_.stop = reason_to_stop();
     finish_single_faults();
@@ -251,14 +253,27 @@ class Verifier {
 
   bool may_finish() const { return request_.finishing_ms_max > 0 && control_.deadline_ms; }
 
+  // The user will change the design anyway, so its other properties get only a little more time.
+  void shorten_after_failure() {
+    if (!may_finish() || !is_design() || report_.verdict() != RunVerdict::not_as_expected) return;
+    *control_.deadline_ms =
+        std::min(*control_.deadline_ms, control_.elapsed_ms() + after_failure_ms);
+  }
+
   // No further proof is within reach, and the random runs have long found no new state.
   bool is_saturated(const TimedChecks& timed, const UntimedChecks& untimed) const {
     const auto is_spent = [](const CheckSeries& checks) {
       return !checks.has_work() || checks.is_hopeless();
     };
-    return may_finish() && !(has_single_faults() && report_.lacks_single_faults()) &&
-           is_spent(timed) && is_spent(untimed) &&
-           report_.random.runs >= std::max(saturated_runs_min, 2 * runs_at_last_news_);
+    const auto is_beyond_runs = [](const VerifiedProperty& one) {
+      return one.is_too_costly || one.is_error_check();
+    };
+    const std::vector<VerifiedProperty>& all = report_.properties;
+    const bool are_runs_spent =
+        (all.size() > 1 && std::all_of(all.begin(), all.end(), is_beyond_runs)) ||
+        (!(has_single_faults() && report_.lacks_single_faults()) &&
+         report_.random.runs >= std::max(saturated_runs_min, 2 * runs_at_last_news_));
+    return may_finish() && is_spent(timed) && is_spent(untimed) && are_runs_spent;
   }
 
   // Only the searches that have an end continue beyond the usual time.
@@ -273,11 +288,11 @@ class Verifier {
     variations_->begin_finishing();
     if (is_wanted() && variation_plans_ < 2) variations_->plan(exercised(coverage()));
     while (is_wanted()) {
-      if (variations_->has_work()) {
-        charge(varying_, variations_->advance() * step_work());
-      } else if (has_single_faults() && !report_.single_faults.is_truncated &&
-                 report_.lacks_single_faults()) {
+      if (has_single_faults() && !report_.single_faults.is_truncated &&
+          report_.lacks_single_faults()) {
         take_single_fault_turn();
+      } else if (variations_->has_work()) {
+        charge(varying_, variations_->advance() * step_work());
       } else {
         break;
       }
@@ -526,11 +541,18 @@ class Verifier {
         report_.not_reached.emplace_back(name);
     }
     const Exercised exercised = this->exercised(coverage);
-    report_.reads_clock = !coverage.wall_clock_readers.empty();
+    const std::vector<LongTimer> stored = stored_deadlines(scenario_.setup);
+    const auto longest = std::max_element(
+        stored.begin(), stored.end(),
+        [](const LongTimer& a, const LongTimer& b) { return a.length_us < b.length_us; });
+    report_.may_depend_on_hour =
+        !coverage.wall_clock_readers.empty() && (stored.empty() || longest->length_us >= hours(1));
     report_.calls = tried_calls(exercised);
     variations_->conclude(exercised);
     for (VerifiedProperty& property : report_.properties) {
       property.stop = report_.stop;
+      if (!stored.empty() && longest->length_us >= seconds(600))
+        property.long_deadline = longest->name;
       if (const auto awaited = coverage.awaited_timers.find(property.place);
           awaited != coverage.awaited_timers.end())
         property.awaited_timer =

@@ -75,6 +75,9 @@ struct TriedVariation : Variation {
   bool has_all_faults = false;   // the single faults of one case have passed
   bool is_pending = false;       // more time would give it enough runs
   std::int64_t found_ms = 0;     // 0 without a time limit
+
+  // No amount of time would let a call meet its stored deadline.
+  bool is_out_of_reach() const { return kind == Kind::late_call && status == Status::fixed; }
 };
 
 // The answer to "am I done?". The first case that applies is the outcome.
@@ -96,7 +99,7 @@ struct VerifyReport {
   std::int64_t varying_ms = 0;  // 0 without a time limit
   bool has_clients = false;     // of a design with parts
   // These four describe all searches of the scenario as it is written.
-  bool reads_clock = false;
+  bool may_depend_on_hour = false;  // the code reads a clock, and not only for a short deadline
   std::vector<TriedCall> calls;
   std::vector<fuzz::Handler> handlers_not_run;
   std::vector<std::string> not_reached;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/explain/design_source.h"
+#include "core/run/clock_constants.h"
 #include "core/run/design_info.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faults/latency_bound.h"
@@ -141,10 +142,26 @@ Phrase timer_phrase(const Session& run, NodeId node, Time length_us) {
              : phrase("the {} timer in {}", words);
 }
 
+std::vector<LongTimer> stored_deadlines(const Setup& setup) {
+  constexpr std::size_t deadlines_max = 4;
+  constexpr Time length_min_us = milliseconds(100);
+  std::vector<LongTimer> deadlines;
+  if (setup.protocol != script_protocol) return deadlines;
+  for (const auto& [length_us, offset] : clock_constants(SourceTokens(*setup.code.text))) {
+    if (length_us < length_min_us || deadlines.size() == deadlines_max) continue;
+    deadlines.push_back(
+        {nobody, length_us,
+         phrase("the {} deadline in {}", {format_duration(length_us),
+                                          line_phrase(setup, static_cast<std::int64_t>(offset))})});
+  }
+  return deadlines;
+}
+
 std::vector<LongTimer> long_timers(const Exercised& exercised, Time length_min_us) {
   constexpr int timers_per_node_max = 4;  // an exponential backoff sets ever longer ones
   const auto& all_us = exercised.coverage.longest_timers_us;
-  std::vector<LongTimer> timers;
+  std::vector<LongTimer> timers = stored_deadlines(exercised.scenario.setup);
+  std::erase_if(timers, [&](const LongTimer& one) { return one.length_us < length_min_us; });
   std::map<NodeId, int> counts;
   for (auto entry = all_us.begin(); entry != all_us.end(); ++entry) {
     const NodeId node = entry->first.first;

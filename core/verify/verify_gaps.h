@@ -32,14 +32,16 @@ struct Exercised {
 };
 
 struct LongTimer {
-  NodeId node;
+  NodeId node;  // nobody for a stored deadline
   Time length_us = 0;
   Phrase name;
 };
 
 // "the 5min expiry in cache" for a part, and "the 5min timer in shop" for a service.
 Phrase timer_phrase(const Session& run, NodeId node, Time length_us);
-// The timers of at least this length that any run has set, from the shortest on.
+// The deadlines that the code seems to compute from a clock, instead of setting a timer.
+std::vector<LongTimer> stored_deadlines(const Setup& setup);
+// The stored deadlines and the timers of any run that have at least this length, shortest first.
 std::vector<LongTimer> long_timers(const Exercised& exercised, Time length_min_us);
 
 // "line 5", or "shop.js:5" in an imported file. Requires: the setup has a script, or `offset` is 0.

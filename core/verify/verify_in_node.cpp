@@ -55,13 +55,14 @@ Phrase NodeStage::cause_of_difference(const Setup& run) const {
 // The documented order can also cause a violation that Node.js would not have.
 void NodeStage::explain_violation(VerifiedProperty& property) const {
   const Setup& run = property.counterexample->found.scenario.setup;
-  const Phrase cause = cause_of_difference(run);
+  Phrase cause = cause_of_difference(run);
   const SearchControl control = control_.with_grace_period();
-  if (cause.empty() ||
-      fuzz::is_confirmed({property.name, property.kind, with_node_semantics(run)}, make_session,
-                         control) ||
+  const Setup in_node =
+      with_node_semantics(run, cause.empty() ? node_properties_line : node_semantics_line);
+  if (fuzz::is_confirmed({property.name, property.kind, in_node}, make_session, control) ||
       control.should_stop())
     return;
+  if (cause.empty()) cause = phrase("the property sees the keys of a Map, Set or object sorted");
   Phrase& remark = property.counterexample->remark;
   remark = joined(
       std::array{remark, phrase("In Node.js, the same schedule does not violate the property; {}.",
@@ -80,7 +81,7 @@ Result<VerifyReport> NodeStage::verify_again(std::vector<std::string> properties
   SearchControl control = control_;
   if (control.deadline_ms) control.deadline_ms = control.elapsed_ms() + time_ms();
   Scenario in_node = findings_.scenario();
-  in_node.setup = with_node_semantics(in_node.setup);
+  in_node.setup = with_node_semantics(in_node.setup, node_properties_line);
   return verify_scenario(in_node, again, control);
 }
 
@@ -92,6 +93,13 @@ void NodeStage::take_violation(const VerifiedProperty& in_node, VerifyReport& re
                          control_.with_grace_period()) &&
       findings_.offer(*findings_.find(in_node.name), run, in_node.counterexample->source))
     return;
+  const SearchControl control = control_.with_grace_period();
+  if (!fuzz::is_confirmed({in_node.name, in_node.kind, with_node_semantics(run)}, make_session,
+                          control) &&
+      !control.should_stop()) {
+    findings_.find(in_node.name)->needs_sorted_keys = true;
+    return;
+  }
   Phrase cause = cause_of_difference(run);
   if (cause.empty()) cause = phrase("saving a state sorts its keys and copies its shared objects");
   for (VerifiedProperty& property : report.properties) {
@@ -116,10 +124,9 @@ void NodeStage::run(VerifyReport& report) const {
   if (!own_run_.causes.empty()) uses = {own_run_.causes.begin()->offset};
   for (const VerifiedProperty& in_node : second.value().properties) {
     VerifiedProperty& property = *findings_.find(in_node.name);
-    if (in_node.counterexample) {
-      take_violation(in_node, report);
-    } else if (!uses.empty() && passes(property) &&
-               (keep_weaker_proof(property, in_node) || own_run_.has_other_outcome)) {
+    if (in_node.counterexample) take_violation(in_node, report);
+    if (!uses.empty() && passes(property) &&
+        (keep_weaker_proof(property, in_node) || own_run_.has_other_outcome)) {
       property.node_difference = line_phrase(findings_.scenario().setup, *uses.begin());
     }
   }

@@ -44,7 +44,9 @@ VerifyOutcome VerifyReport::outcome() const {
     return VerifyOutcome::not_tested;
   if (std::any_of(variations.begin(), variations.end(), fails_with_workload))
     return VerifyOutcome::only_as_written;
-  const auto is_pending = [](const TriedVariation& one) { return one.is_pending; };
+  const auto is_pending = [](const TriedVariation& one) {
+    return one.is_pending || one.is_out_of_reach();
+  };
   if (lacks_single_faults() || std::any_of(variations.begin(), variations.end(), is_pending))
     return VerifyOutcome::unfinished;
   const auto is_sampled = [](const VerifiedProperty& one) {

@@ -8,8 +8,8 @@ import { parseArgs } from 'node:util';
 
 const usage = `Usage: node tests/bench/designs_bench.mjs PROGRAM [OPTION…]
   --baseline PROGRAM  Measure this program too, and compare the two
-  --rows LIST         Measure only these rows [default: corpus,clients,workloads,runs,calls,traffic,link]
-  --designs TEXT      In the first four rows, use only the designs whose name contains TEXT
+  --rows LIST         Measure only these rows [default: corpus,clients,workloads,claims,runs,calls,traffic,link]
+  --designs TEXT      In the first five rows, use only the designs whose name contains TEXT
   --repeat N          Take the median of N timings in the rows calls and link [default: 3]
   --cap N             Stop a process after N seconds of CPU time [default: 120]`;
 
@@ -146,14 +146,26 @@ function clients() {
 
 // On one thread, the time of a finding is its CPU time. If the design holds as written, `verify`
 // then looks for a proof.
-function workloads() {
-  const seconds = designs_in('workloads', '.js').map((file) => {
+/** @type {(files: string[], goal_seconds: number) => void} */
+function time_findings(files, goal_seconds) {
+  const seconds = files.map((file) => {
     const { report, seconds: total } = measure(programs[0], ['verify', file, '--threads', '1']);
-    const found = (failed_variation(report)?.found_ms ?? Infinity) / 1000;
+    const is_decided = ['broken', 'not_tested'].includes(report.outcome);
+    const found = (failed_variation(report)?.found_ms ?? (is_decided ? 1000 * total : Infinity)) / 1000;
     print(basename(file), [`found after ${found.toFixed(2)} s`, `${total.toFixed(1)} s in all`]);
     return found;
   });
-  print_goal('each within 2 s', Math.max(...seconds) <= 2);
+  print_goal(`each within ${goal_seconds} s`, Math.max(...seconds) <= goal_seconds);
+}
+
+function workloads() {
+  time_findings(designs_in('workloads', '.js'), 2);
+}
+
+function claims() {
+  const without_finding =
+    ['daily-job.js', 'nightly-twice.js', 'phantom-violation.js', 'ttl-heals-silently.js', 'two-expiries.js'];
+  time_findings(designs_in('claims', '.js').filter((file) => !without_finding.includes(basename(file))), 5);
 }
 
 // Two versions of the fuzzer may make runs of different lengths, so the table also shows the steps.
@@ -233,6 +245,7 @@ const rows = [
   { measure_row: corpus, title: 'Faults proved: the corpus' },
   { measure_row: clients, title: 'Faults proved: several clients' },
   { measure_row: workloads, title: 'CPU time of a bug in another workload' },
+  { measure_row: claims, title: 'CPU time of a bug near a deadline' },
   { measure_row: runs, title: 'Random runs in a second of CPU time' },
   { measure_row: calls, title: 'CPU time of many calls' },
   { measure_row: traffic, title: 'CPU time of traffic' },

@@ -2,7 +2,7 @@
 netsplit=$1
 # shellcheck source=tests/cli/prelude.sh
 . "$(dirname "$0")/prelude.sh"
-cp "$(dirname "$0")"/../designs/{claims,idioms}/*.js "$work"
+cp "$(dirname "$0")"/../designs/{claims,idioms}/*.js "$(dirname "$0")"/../designs/idioms/*.link "$work"
 cd "$work" || exit 1
 
 omits() { ! grep -qF -e "$1" out || fail "expected not to print: $1"; }
@@ -40,9 +40,33 @@ edit renewed-lease.js 's/n\])/n], { ifMatch: old.etag })/'
 answers 0 "Done: proved" edited.js --runs 3000
 prints "other workloads were only sampled"
 
+# A deadline that the code only compares with its clock sets no timer.
+answers 1 "Broken: one_answer is violated" stored-deadline.js --runs 200
+prints "It takes one fault"
+edit stored-deadline.js 's/const isLate = .*/const isLate = this.disk.decided[n] ??= Date.now() - this.disk.openedAt > OFFER_MS;/'
+expect 0 verify edited.js --runs 200 --verbose
+prints "a call that races with the 30min deadline in line"
+edit stored-deadline.js 's/30 \* 60_000/72 * 3600e3/'
+answers 1 "Broken" edited.js --runs 200
+edit stored-deadline.js 's/30 \* 60_000/1800/; s/Date.now()/Math.floor(Date.now() \/ 1000)/'
+answers 1 "Broken" edited.js --runs 200
+edit stored-deadline.js 's/30 \* 60_000/30 * 86400e3/'
+answers 0 "Not finished: no run has tried a call near the 720h deadline in line 10" edited.js --runs 200
+omits "--finish"
+
+# A node that empties its inbox after a pause is not in a loop.
+answers 0 "Done: proved" phantom-violation.js --runs 3000
+edit phantom-violation.js 's/!\["voting", outcome\].includes(this.disk.phase)/this.disk.phase !== "voting"/'
+answers 1 "Broken" edited.js --runs 200 --property nobody_waits
+
 # A forecast decides nothing.
 answers 3 "Not tested: sent" daily-job.js --runs 20
 answers 3 "Not tested: released" slow-reaper.js --runs 20
+edit slow-reaper.js 's/^ *ctx.every("4s".*//; s/"12h"/"1s"/; s/300_000/36e6/'
+answers 3 "Not tested: released" edited.js --runs 20
+prints "shorten the 10h deadline in line 5"
+edit slow-reaper.js 's/^ *ctx.every("4s".*//; s/"12h"/"1s"/'
+expect 0 verify edited.js --runs 20
 expect 0 verify nightly-twice.js --runs 20 --verbose
 omits "Also passed    a wait"
 
@@ -68,6 +92,15 @@ answers 0 "Done: proved" promise-any.js --runs 1000
 answers 0 "Done: proved" uuid-order.js --runs 1000
 prints "but read the gaps below"
 prints "random UUIDs"
+answers 0 "Done: proved" map-in-property.js --runs 200
+prints "but read the gaps below"
+prints "authorized_first fails if it sees the keys"
+edit map-in-property.js 's/entries.keys()\]/&.sort()/'
+answers 0 "Done: proved" edited.js --runs 200
+omits "Sorted keys"
+edit map-in-property.js 's/!== "authorize"/!== "capture"/'
+expect 1 verify edited.js --runs 50
+prints "In Node.js, the same schedule does not violate the property"
 for design in one-instance no-offset; do
   answers 0 "Not tested: the code threw no error" "$design.js" --runs 50
 done
@@ -75,7 +108,40 @@ edit one-instance.js 's/"pod1"/"pod3"/'
 answers 1 "Broken: the code throws an error" edited.js --runs 50
 prints "there is no node pod3: expected deploy, pod1, pod2"
 
+# Date.now() starts at a realistic date, except in a file or link from before the key start_date.
+expect 0 verify date-zero.js --runs 200
+[ ! -s err ] || fail "a difference of two readings gets no warning"
+edit date-zero.js 's/email: Email }/&, { startDate: 0 }/'
+expect 1 verify edited.js --runs 200 --out zero.json
+! grep -q start_date zero.json || fail "a saved run with the old clock needs no new key"
+expect 0 run zero.json
+prints "violation reproduced"
+expect 1 run "$(cat date-zero.link)"
+expect 0 run "$("$netsplit" link date-zero.js)"
+for comparison in 'Date.now() < 60_000' '6e4 * 2 >= Date.now()' 'Date.now() <= this.limit' \
+  'Math.floor(Date.now() \/ 1000) === (60)'; do
+  edit date-zero.js "s/Date.now() - this.lastPage < 60_000/$comparison/; s/lastPage = 0/limit = 500; &/"
+  expect 0 run edited.js
+  grep -q "line 5.*small constant.*startDate: 0" err || fail "$comparison gets a warning"
+done
+sed -i 's/email: Email }/&, { startDate: 0 }/' edited.js
+expect 1 run edited.js
+[ ! -s err ] || fail "the old clock gets no warning"
+edit date-zero.js 's/^ *if (Date.now.*/const ttl = { expiry: 500 }, row = { expiry: Date.now() + ttl.expiry }; if (Date.now() > row.expiry) return;/'
+expect 0 run edited.js
+[ ! -s err ] || fail "a name that is also given a date gets no warning"
+# A regression test follows the design's date, unless it was saved before there was one.
+edit date-zero.js 's/email: Email }/&, { startDate: 0 }/'
+expect 1 verify edited.js --runs 50 --out date.test.json --regression
+sed 's/uses_own_date": true/outside_model": false/' date.test.json >old.test.json
+cp date-zero.js edited.js
+expect 0 run date.test.json
+expect 1 run old.test.json
+
 # A finding shows what matters.
+edit finding-not-shrunk.js 's/^});/}, { startDate: 0 });/'
+expect 1 verify edited.js --runs 50
+[ "$(grep -cE '^ +[0-9]+  [0-9.]+ s:' out)" -le 12 ] || fail "the finding has no healthy rounds"
 expect 1 verify replica-hidden.js --runs 50
 prints 'db.get("t", 1, { replica: true })'
 expect 1 verify why-garbled.js --runs 50

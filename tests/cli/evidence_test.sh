@@ -136,7 +136,8 @@ expect 0 run sweeper.json --quiet
 omits "violated"
 expect 1 verify watchdog.js --runs 20
 sed 's/Beat(ctx) .*/Beat() {}/' watchdog.js >deadline.js
-expect 0 verify deadline.js --runs 20
+# Only a forecast reaches this deadline, and a forecast is not a pass.
+expect 3 verify deadline.js --runs 20
 verifies 1 orders-mark-first.js
 prints "✗ all_charged"
 prints "✗ all_mailed"

@@ -39,7 +39,7 @@ edited 0 collector.js 's/delete("blob")/delete("other")/'
 prints "others were only sampled"
 # A task may work only in some of its rounds.
 edited 1 collector.js 's/ctx.every("5min", async () => {/ctx.every("1min", async () => { if (++this.round % 7 > 0) return;/; s/class Gc {/& round = 0;/'
-edited 1 collector.js 's/ctx.every("5min", async () => {/ctx.every("1h", async () => { if (Math.floor(Date.now() \/ 3600000) !== 5) return;/'
+edited 1 collector.js 's/ctx.every("5min", async () => {/ctx.every("1h", async () => { if (Math.floor(Date.now() \/ 3600000) % 24 !== 5) return;/'
 # A late start leaves no room to continue the run as long again.
 runs=50 edited 1 one-buyer.js 's/attempts: 1,/at: "200h", &/; s/left < 1/false/; s/add: -1/add: -2/'
 expect 1 verify blocked-job.js --runs 200 --markdown report.md

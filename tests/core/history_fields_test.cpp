@@ -98,6 +98,9 @@ TEST_CASE("history fields: names may have any letter case") {
                 "1,INVOKE,READ,\n1,OK,READ,1\n") == "valid");
   CHECK(outcome("0 :invoke :write 1\n0 :ok :write 1\n0 :INVOKE :WRITE 2\n0 :OK :WRITE 2\n"
                 "1 :invoke :read nil\n1 :ok :read 1\n") == "invalid");
+  const std::string append = done("0", "txn", "[[:APPEND :x 1]]", "[[:Append :x 1]]");
+  CHECK(outcome(append + done("0", "txn", "[[:R :x nil]]", "[[:R :x [1]]]")) == "valid");
+  CHECK(outcome(append + done("0", "txn", "[[:R :x nil]]", "[[:R :x [2]]]")) == "invalid");
 }
 
 TEST_CASE("history fields: the report names each field that was ignored") {

@@ -28,11 +28,12 @@ export default [
     languageOptions: {
       globals: Object.fromEntries(
         ['token', 'epoch', 'logIndex', 'lock', 'log', 'equal', 'hash', 'console', 'Failure', 'microseconds', 'checkedOptions', 'noteSelector',
-          'noteDelayEnded', 'noteMistake', 'noteSchema', 'noteSimplification', 'resumedByTimer', 'watchedRow', 'structuredClone', 'withoutUndefined'].map((name) => [name, 'readonly'])),
+          'noteDelayEnded', 'noteMistake', 'noteSchema', 'noteSimplification', 'resumedByTimer', 'watchedRow', 'structuredClone', 'withoutUndefined',
+          'crypto', 'setTimeout', 'setInterval'].map((name) => [name, 'readonly'])),
     },
   },
   {
-    files: ['tests/designs/{corpus,verdicts}/*.js'],  // a design retries after a failure, and keeps the signatures of its twin
+    files: ['tests/designs/{claims,corpus,idioms,verdicts}/*.js'],  // a design retries after a failure, and keeps the signatures of its twin
     rules: { 'no-empty': ['error', { allowEmptyCatch: true }], 'no-unused-vars': ['error', { args: 'none', caughtErrors: 'none' }] },
   },
 ];

@@ -94,8 +94,9 @@ TEST_CASE("cards: in a comparison on a phone, they keep the items that have a ve
   for (const auto& [id, item] : {std::pair("#play-network", ", again"),
                                  {"#play-idempotency", "from bob again"},
                                  {"#play-log", "#9"}}) {
-    CAPTURE(std::string(id));
-    BrowserTab tab(360, 740, id);
+    const std::string address = id;
+    CAPTURE(address);
+    BrowserTab tab(360, 740, address);
     for (const char* command : {"suggestion:0", "replay"}) {
       tab.command(command);
       tab.window().frames(160, 0.1);

@@ -216,8 +216,9 @@ TEST_CASE("essay: the figures do the same on a phone, however long the reader wa
 
 TEST_CASE("essay: a reader can make a request after any crash, and then return to any moment") {
   for (const auto& [id, patterns] : claims) {
-    CAPTURE(id);
-    BrowserTab figure(720, 600, "#" + id, true);
+    const std::string address = "#" + id;
+    CAPTURE(address);
+    BrowserTab figure(720, 600, address, true);
     const std::size_t last = patterns.size();
     const json slider = Harness::named(figure.window().seen()["controls"], "story.moment");
     const auto slide_to = [&](double part) {

@@ -251,7 +251,7 @@ Status Interpreter::add_transaction(const RecordedOperation& operation, const Da
   made.argument = static_cast<std::int64_t>(history_.transactions.size());
   std::vector<RegisterStep> steps;
   for (const Datum& part : transaction.items) {
-    const std::string& function = part.items[0].text;
+    const std::string function = lower_case(part.items[0].text);
     if (function == "append")
       return recorded_.fault(operation.line,
                              "a multi-register does not support the operation \"append\"");

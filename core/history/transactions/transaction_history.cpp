@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/spelling.h"
 #include "core/history/history_phrases.h"
 #include "core/history/workload.h"
 
@@ -87,7 +88,8 @@ Status TransactionReader::add_part(EdnReader& reader, bool known) {
   reader.take_one();
   const Result<std::string_view> function = reader.datum_text();
   if (!function) return function.failure();
-  std::string_view name = function.value();
+  const std::string lower = lower_case(function.value());
+  std::string_view name = lower;
   if (name.starts_with(':')) name.remove_prefix(1);
   if (name.size() > 2 && name.front() == '"') name = name.substr(1, name.size() - 2);
   TransactionPart part;

@@ -2,11 +2,14 @@
 
 #include <utility>
 
+#include "core/base/spelling.h"
+
 namespace netsplit::check {
 namespace {
 
 bool is_call(const Datum& part, const char* name, std::size_t size) {
-  return part.items.size() == size && part.items[0].is_name() && part.items[0].text == name;
+  return part.items.size() == size && part.items[0].is_name() &&
+         lower_case(part.items[0].text) == name;
 }
 
 LogRecord record_of(const Datum& key, const Datum& message) {

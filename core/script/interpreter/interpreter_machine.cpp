@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "core/base/inspect.h"
 #include "core/base/names.h"
 #include "core/run/changed_defaults.h"
 #include "core/run/node_semantics.h"
@@ -60,14 +61,18 @@ Engine::~Engine() {
   JS_FreeRuntime(runtime);
 }
 
-Machine::Machine(std::string_view source) : source_(std::string(without_defaults(source))) {
+Machine::Machine(std::string_view source) : source_(std::string(SourceWithDefaults(source).code)) {
   JS_SetContextOpaque(context_, this);
   JS_SetMemoryLimit(engine_.runtime, memory_max);
   JS_SetMaxStackSize(engine_.runtime, stack_max);
   JS_SetInterruptHandler(engine_.runtime, interrupt, this);
   quickjs_watch(context_)->script_file = script_file_name;
-  changed_defaults = defaults_in(source);
+  const SourceWithDefaults given(source);
+  changed_defaults = given.defaults;
+  const Result<std::int64_t> date_ms = parse_integer(given.start_date, 0, start_date_max_ms);
+  start_date_ms = date_ms ? date_ms.value() : usual_start_date_ms;
   has_node_semantics = netsplit::has_node_semantics(source_.text());
+  properties_see_insertion_order = source_.text().ends_with(node_properties_line);
   if (has_node_semantics) values_.keep_everything();
   if (source_.has_import()) names_.add_all(SourceText(part_fields));
   names_.add_all(source_);
@@ -126,6 +131,10 @@ std::optional<Fault> Machine::run_prelude_text() {
   add_function(native.get(), "isInHandler", 0,
                [](JSContext* context, JSValueConst, int, JSValueConst*, int) {
                  return JS_NewBool(context, Machine::of(context).handler != nullptr);
+               });
+  add_function(native.get(), "startDate", 0,
+               [](JSContext* context, JSValueConst, int, JSValueConst*, int) {
+                 return JS_NewInt64(context, Machine::of(context).start_date_ms);
                });
   add_function(native.get(), "print", 2,
                [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {

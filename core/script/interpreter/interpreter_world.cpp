@@ -253,7 +253,7 @@ JSValue of_world(JSContext* context, JSValueConst, int, JSValueConst*, int of) {
   return JS_UNDEFINED;
 }
 
-// Properties do not run in Node.js, so they may always rely on the documented order.
+// The state in the documented order.
 std::string as_usually_saved(Machine& machine, const Role& role, const Node& node) {
   const Owned object = machine.object_of(role, node.content.bytes, JS_UNDEFINED);
   const PackedValues::KeepScope scope(machine.values(), PackedValues::Kept::nothing);
@@ -268,8 +268,8 @@ std::string as_usually_saved(Machine& machine, const Role& role, const Node& nod
 Owned seen_anew(Machine& machine, const Node& node, NodeId id, CollectionCache* cache = nullptr) {
   JSContext* context = machine.context();
   const Role& role = machine.roles.at(node.kind);
-  const std::string sorted =
-      machine.has_node_semantics ? as_usually_saved(machine, role, node) : "";
+  const bool must_sort = machine.has_node_semantics && !machine.properties_see_insertion_order;
+  const std::string sorted = must_sort ? as_usually_saved(machine, role, node) : "";
   machine.values().fixed = true;
   Owned object = sorted.empty()
                      ? machine.object_of(role, node.content.bytes, role.view.get(), cache)

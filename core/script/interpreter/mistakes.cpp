@@ -5,6 +5,8 @@
 #include <vector>
 
 #include "core/base/names.h"
+#include "core/run/clock_constants.h"
+#include "core/run/setup.h"
 #include "core/script/interpreter/interpreter_declaration.h"
 #include "core/script/interpreter/source_patterns.h"
 
@@ -174,6 +176,15 @@ void Mistakes::find_in_declaration() {
         offset,
         "this compares a field with a node's whole state, so the two never match: compare with "
         "its .node, as in world.first(Client).node"));
+  }
+  const bool states_date =
+      machine_.declaration.scenario.find("\"start_date\":") != std::string::npos;
+  if (machine_.start_date_ms != usual_start_date_ms || states_date) return;
+  for (const std::size_t offset : comparisons_with_small_dates(machine_.source().tokens())) {
+    warnings.push_back(machine_.source().fault_at(
+        offset, "this compares Date.now() with a small constant, but the clock starts at " +
+                    std::to_string(usual_start_date_ms) +
+                    " (1 January 2026): add that number, or give the scenario startDate: 0"));
   }
 }
 

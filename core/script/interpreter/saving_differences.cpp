@@ -81,11 +81,12 @@ bool is_in_saved_order(Machine& machine, JSValueConst collection) {
 
 }  // namespace
 
-// A frozen collection is a constant, which is never saved.
+// For a handler, a frozen collection is a constant, which is never saved.
 bool has_insertion_order(Machine& machine, JSValueConst collection) {
   const QuickjsKind kind = quickjs_kind(collection);
   if (kind != QUICKJS_OBJECT && kind != QUICKJS_MAP && kind != QUICKJS_SET) return false;
-  if (JS_IsExtensible(machine.context(), collection) != 1) return false;
+  if (machine.handler != nullptr && JS_IsExtensible(machine.context(), collection) != 1)
+    return false;
   return (kind == QUICKJS_OBJECT ? ordered_names(machine, collection).size()
                                  : quickjs_entries(collection)) > 1;
 }

@@ -59,6 +59,12 @@ export class Cache extends Part {
 
   /** @param {Key} key */
   value(key) { return this.entries.get(String(key)) ?? null; }
+  /** @param {Key} key */
+  expires(key) { return this._expiring.has(String(key)); }
+  ttl() {
+    throw new TypeError("a property cannot see the remaining time of a key: " +
+      "use expires(key), which says whether the key has a ttl");
+  }
 
   start() { this.entries = new Map(Object.entries(this.options.entries)); }
   restart() {}  // the initial entries are lost too

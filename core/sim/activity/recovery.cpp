@@ -26,7 +26,7 @@ constexpr Time forecast_end_us = time_max_us / 8;
 constexpr Time leap_factor = 3;  // a leap is this many times as long as the forecast so far
 constexpr std::uint64_t forecast_steps_max = 10'000;
 // An inexact forecast of a recovery is checked by simulation if that takes at most so many steps.
-constexpr Time confirmation_steps_max = 3'000;
+constexpr Time confirmation_steps_max = 10'000;
 // The states of an exact loop repeat, but its latencies and its phase against other loops do not.
 constexpr std::uint64_t exact_loop_steps_max = 1'000;
 
@@ -147,7 +147,8 @@ class RecoveryWait {
     return ahead->properties()[property_].standing == PropertyStatus::holds;
   }
 
-  // A forecast can decide that the run recovers. Only the ordinary run decides that it has stalled.
+  // Only an exact forecast, whose skipped states repeat, can decide that the run recovers. Only the
+  // ordinary run decides that it has stalled.
   std::optional<Recovery> consult_forecast(const Repetition& repetition) {
     const std::unique_ptr<Session> ahead = run_.clone();
     const auto [recovery, is_exact] = forecast(*ahead, repetition);
@@ -160,17 +161,21 @@ class RecoveryWait {
     if (!is_exact && has_task_between(run_, reach_us, ahead->now_us()))
       return Recovery::too_many_steps;
     if (recovery == Recovery::recovered) {
-      // A leap can expire a stored deadline that the ordinary run keeps renewing.
+      if (is_exact) return recovery;
       const Time wait_us = ahead->now_us() - run_.now_us();
-      if (is_exact || (wait_us / us_per_step > confirmation_steps_max &&
-                       recovers_in_short_leaps(repetition, wait_us)))
-        return recovery;
+      if (wait_us / us_per_step <= confirmation_steps_max) {
+        steps_min_ =
+            std::max(steps_min_, steps() + static_cast<std::uint64_t>(wait_us / us_per_step));
+      } else if (recovers_in_short_leaps(repetition, wait_us)) {
+        return Recovery::too_many_steps;
+      }
     }
     is_stall_forecast_ = recovery == Recovery::stalled;
     if (is_stall_forecast_ && is_exact) steps_min_ = std::min(steps_min_, exact_loop_steps_max);
     return std::nullopt;
   }
 
+  // A leap can expire a stored deadline that the ordinary run keeps renewing.
   // The first forecast recovered after `wait_us`. Its earlier leaps were harmless, and these are
   // shorter still, so they expire no renewed deadline. They do reach a fixed deadline.
   bool recovers_in_short_leaps(const Repetition& repetition, Time wait_us) const {

@@ -50,6 +50,7 @@ Setup with_changes_of(const SavedFinding& finding, Setup edited) {
   const Setup& found = finding.saved.setup;
   if (found.network != own.network) edited.network = found.network;
   if (edited.nodes == own.nodes && edited.links == own.links) edited.links = found.links;
+  if (found.start_date_ms != own.start_date_ms) edited.start_date_ms = found.start_date_ms;
   edited.seed = found.seed;
   edited.defaults = found.defaults;
   edited.until_us = found.until_us;

@@ -10,6 +10,7 @@
 #include "core/scenario/registry.h"
 #include "core/search/fuzz/shrink_finding.h"
 #include "core/sim/activity/activity.h"
+#include "core/sim/activity/recovery.h"
 #include "core/verify/findings/fault_address.h"
 #include "core/verify/findings/message_fates.h"
 
@@ -284,6 +285,41 @@ class FaultPasses {
   const SearchControl& control_;
 };
 
+// Random choices may let a periodic task go well for hours. With another seed, the same violation
+// often occurs in an earlier round.
+fuzz::Finding with_earlier_violation(fuzz::Finding finding, const Setup& own,
+                                     const check::FaultRules* rules, const SearchControl& control) {
+  constexpr std::uint64_t seeds = 24;
+  constexpr std::uint64_t steps_max = 20'000;
+  if (finding.kind != PropertyKind::always || own.code.text == nullptr ||
+      finding.setup.until_us <= own.until_us || faults_in(finding.setup, own) > 0)
+    return finding;
+  std::uint64_t steps = 0;
+  const auto violation_us = [&](const Setup& setup) {
+    const std::unique_ptr<Session> run = make_session(setup).value();
+    const std::size_t place = check::place_of_property(*run, finding.property);
+    const bool has_ended = check::run_to_verdict(
+        *run, place, [&] { return steps + run->steps() > steps_max || control.should_stop(); });
+    steps += run->steps();
+    const bool is_allowed = rules == nullptr || !rules->exceeded_by(setup, run->counters());
+    return has_ended && is_allowed && run->properties()[place].standing == PropertyStatus::violated
+               ? run->now_us()
+               : 0;
+  };
+  Time best_us = violation_us(finding.setup);
+  for (std::uint64_t seed = 1; seed <= seeds && best_us > own.until_us && steps < steps_max;
+       ++seed) {
+    Setup other = finding.setup;
+    other.seed = seed;
+    other.until_us = best_us * 2 / 3;
+    if (const Time found_us = violation_us(other); found_us > 0) {
+      best_us = found_us;
+      finding.setup = std::move(other);
+    }
+  }
+  return finding;
+}
+
 }  // namespace
 
 check::Shrunk shrink_counterexample(const Setup& own, const check::FaultRules* rules,
@@ -307,7 +343,8 @@ check::Shrunk shrink_counterexample(const Setup& own, const check::FaultRules* r
     if (fuzz::tidy_finding(shrinker, own, rules, make_session, control) || own.code.text == nullptr)
       keep_needed_faults();
   };
-  check::Shrunk shrunk = fuzz::shrink_finding(finding, reduce, make_session, longer, on_shrink);
+  check::Shrunk shrunk = fuzz::shrink_finding(with_earlier_violation(finding, own, rules, control),
+                                              reduce, make_session, longer, on_shrink);
   shrunk.finished = is_minimal;
   return shrunk;
 }

@@ -70,6 +70,10 @@ Json regression_json(const RegressionTest& test) {
   for (const FaultAddress& one : test.faults)
     regression["faults"].push_back(fault_address_json(one));
   if (test.is_outside_model) regression["outside_model"] = true;
+  if (test.saved.setup.start_date_ms == test.design.setup.start_date_ms) {
+    json.erase("start_date");
+    regression["uses_own_date"] = true;
+  }
   json["regression"] = std::move(regression);
   return json;
 }
@@ -84,7 +88,7 @@ Result<RegressionTest> regression_of_json(const Json& json, std::string_view whe
   const std::optional<JsonCursor> at = root.require("regression");
   if (!at || !root.require("code")) return Error{fault.message};
   // Earlier versions wrote trace_hash, which is ignored.
-  at->only_keys({"property", "trace_hash", "scenario", "faults", "outside_model"});
+  at->only_keys({"property", "trace_hash", "scenario", "faults", "outside_model", "uses_own_date"});
   if (const auto key = at->require("property")) test.property = key->text(json_bytes_max);
   if (const auto key = at->find("outside_model")) test.is_outside_model = key->flag();
   if (const auto key = at->find("faults")) {
@@ -93,12 +97,16 @@ Result<RegressionTest> regression_of_json(const Json& json, std::string_view whe
   }
   Json searched = declared_scenario_json(test.saved.setup);
   if (const auto key = at->find("scenario")) searched.merge_patch(key->json());
+  const std::optional<JsonCursor> date_key = at->find("uses_own_date");
+  const bool uses_own_date = date_key && date_key->flag();
   if (root.failed()) return Error{fault.message};
   if (searched.is_object()) searched["code"] = json["code"];
   Result<Scenario> design =
       scenario_of_json(searched, std::string(where) + ": regression.scenario");
   if (!design) return design.failure();
   test.design = std::move(design).value();
+  const Setup& dated = uses_own_date ? test.design.setup : test.saved.setup;
+  test.saved.setup.start_date_ms = test.design.setup.start_date_ms = dated.start_date_ms;
   return test;
 }
 

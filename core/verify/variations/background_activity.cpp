@@ -47,6 +47,11 @@ class NewMessageFinder {
 
 }  // namespace
 
+Time reachable_us(const check::Activity& activity, std::int64_t steps) {
+  constexpr Time last_start_us = start_time_max_us - hours(24);
+  return std::min(activity.us_per_step, last_start_us / steps) * steps;
+}
+
 Deadline deadline_at(Time begin_us, const Setup& setup, NodeId node, Time length_us) {
   const Time latency_us = std::max<Time>(check::slowest_link_us(setup), 1);
   Deadline deadline{{}, node, length_us};
@@ -63,7 +68,7 @@ BackgroundActivity background_activity(const Session& initial, const Setup& setu
   std::map<Timer, std::set<Time>, std::greater<>> due_times_us;
   std::map<Timer, Time> lengths_us;
   const Time reach_us = activity.goes_idle ? check::search_end_max_us / 16
-                                           : activity.affordable_us(background_steps_max);
+                                           : reachable_us(activity, background_steps_max);
   BackgroundActivity found;
   const std::unique_ptr<Session> run = fuzz::continued_with(initial, setup);
   // A timer's next round is known once the timer is set again, which may follow a few calls.

@@ -12,13 +12,17 @@
 namespace netsplit {
 
 // A case ends before this time, which leaves room for the faults and the recovery of its runs.
-inline constexpr Time start_time_max_us = check::search_end_max_us / 8;
+inline constexpr Time start_time_max_us = check::search_end_max_us * 3 / 4;
+
+// The latest time that a run reaches in about this many steps, and at which a case may still begin.
+Time reachable_us(const check::Activity& activity, std::int64_t steps);
 
 // A time at which something happens that no call starts.
 struct Deadline {
   std::vector<Time> steps_us;  // at which the work that it starts may take a step
   NodeId node = nobody;        // of its timer, if it has one
   Time length_us = 0;          // of that timer
+  bool is_stored = false;      // the code compares it with a clock, and sets no timer
   bool is_scheduled = false;   // it is an entry of the schedule, or the start of the nodes
 };
 

@@ -74,6 +74,8 @@ std::vector<Time> MovedCalls::racing_delays_us(const Deadline& deadline) const {
   std::vector<Time> delays_us{lead_us - fault_us * 9 / 10,
                               deadline.steps_us.front() - usual_us.back() - margin_us,
                               lead_us + margin_us, lead_us - fault_us / 2, lead_us - fault_us / 10};
+  // A retry gets another answer than the first attempt only just before a stored deadline.
+  if (deadline.is_stored) std::swap(delays_us[0], delays_us[1]);
   for (const CallPath& path : paths_) {
     if (path.from_us > deadline.steps_us.back() + margin_us) continue;
     append_spread(aligning_delays_us(deadline.steps_us, path.steps_us, margin_us),

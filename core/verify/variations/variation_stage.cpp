@@ -14,7 +14,9 @@
 namespace netsplit {
 namespace {
 
-constexpr std::int64_t variation_time_divisor = 5;
+// The stage's share of the time. Code that stores deadlines reads a clock, which rules out a proof.
+constexpr std::int64_t usual_time_divisor = 5;
+constexpr std::int64_t stored_deadline_time_divisor = 2;
 constexpr std::uint64_t graded_variation_runs = 400;
 
 bool counts_as_written(const VariationSearch& search) {
@@ -53,13 +55,16 @@ VariationStage::VariationStage(VerifyFindings& findings, VerifyReport& report,
       request_(request),
       own_(own),
       control_(control),
-      share_(control) {}
+      share_(control),
+      time_divisor_(stored_deadlines(findings.scenario().setup).empty()
+                        ? usual_time_divisor
+                        : stored_deadline_time_divisor) {}
 
 template <class Work>
 void VariationStage::spend_time(Work work) {
   if (!control_.deadline_ms) return work();
   const std::int64_t begin_ms = control_.elapsed_ms();
-  const std::int64_t left_ms = *control_.deadline_ms / variation_time_divisor - report_.varying_ms;
+  const std::int64_t left_ms = *control_.deadline_ms / time_divisor_ - report_.varying_ms;
   share_.deadline_ms = *control_.deadline_ms;
   if (!is_finishing_) share_.deadline_ms = std::min(*control_.deadline_ms, begin_ms + left_ms);
   work();
@@ -143,7 +148,7 @@ VariationSearch* VariationStage::next_search() const {
 
 bool VariationStage::has_work() const {
   const bool has_time = is_finishing_ || !control_.deadline_ms ||
-                        report_.varying_ms < *control_.deadline_ms / variation_time_divisor;
+                        report_.varying_ms < *control_.deadline_ms / time_divisor_;
   return has_time && !control_.should_stop() && next_search() != nullptr;
 }
 

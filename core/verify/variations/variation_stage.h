@@ -51,6 +51,7 @@ class VariationStage {
   const fuzz::Search& own_;
   const SearchControl& control_;
   SearchControl share_;  // ends when the stage has used its part of the time
+  std::int64_t time_divisor_;
   bool is_finishing_ = false;
   std::optional<WorkloadVariations> workload_;
   std::vector<std::unique_ptr<VariationSearch>> searches_;

@@ -24,6 +24,7 @@ using Consequence = Variation::Consequence;
 constexpr std::size_t deadlines_per_call_max = 6;
 constexpr std::size_t distances_max = 48;
 constexpr std::int64_t unfired_timer_steps_max = 1'000;
+constexpr std::int64_t stored_deadline_steps_max = 20'000;
 constexpr Time usual_fault_us = seconds(60);  // stands in for a fault without a bound
 
 std::vector<Input> requests_of(const Setup& setup) {
@@ -133,6 +134,12 @@ WorkloadVariations::WorkloadVariations(const Scenario& scenario, Varied varied,
              longest_fault_of(scenario)} {
   find_clients();
   if (clients_.empty()) return;
+  // A system that goes idle takes no steps while it waits.
+  const Time reach_us =
+      reachable_us(activity.goes_idle ? check::Activity() : activity, stored_deadline_steps_max);
+  for (const LongTimer& stored : stored_deadlines(own_)) {
+    if (stored.length_us <= reach_us) stored_lengths_us_.push_back(stored.length_us);
+  }
   const Time first_us = requests_of(own_).front().at_us;
   const Setup idle = with_delayed_clients(own_, clients_where([](const Client&) { return true; }),
                                           check::search_end_max_us);
@@ -190,6 +197,10 @@ Variation WorkloadVariations::start_time(const std::set<NodeId>& moved, Time del
   variation.backgrounds = {calls.background()};
   BackgroundActivity background =
       background_activity(initial_, calls.background(), activity_, control_);
+  for (const Time length_us : stored_lengths_us_) {
+    std::vector<Deadline>& all = background.deadlines;
+    all.insert(all.begin(), deadline_at(length_us, own_))->is_stored = true;
+  }
   // Code that reads a clock may begin a new minute, hour or day without any timer.
   for (const Time period_us : {hours(24), hours(1), seconds(60)}) {
     if (!activity_.goes_idle && period_us > activity_.affordable_us(20'000)) continue;
@@ -257,11 +268,12 @@ std::vector<Time> WorkloadVariations::near_distances_us() const {
 // A property may be meant only for the calls before such an expiry, which no fault outlasts.
 bool WorkloadVariations::is_long_expiry(NodeId node, Time length_us) const {
   const DesignInfo* design = initial_.protocol().design;
-  return varied_ == Varied::unstated && length_us >= scale_.fault_us &&
-         design->part_of(initial_.node_role(node)) != nullptr;
+  return varied_ == Varied::unstated && length_us > 0 && length_us >= scale_.fault_us &&
+         (node == nobody || design->part_of(initial_.node_role(node)) != nullptr);
 }
 
-// The deadlines are those that the other calls set or meet, and those that only a fault lets fire.
+// The deadlines are those that the other calls set or meet, those that only a fault lets fire,
+// and those that the code stores.
 void WorkloadVariations::add_late_call(VariationKind kind, MovedCalls calls,
                                        const Exercised& exercised) {
   std::vector<Deadline> deadlines =
@@ -269,18 +281,22 @@ void WorkloadVariations::add_late_call(VariationKind kind, MovedCalls calls,
   std::erase_if(deadlines, [](const Deadline& one) { return one.is_scheduled; });
   deadlines.resize(std::min(deadlines.size(), deadlines_per_call_max));
   std::vector<Deadline> unfired;
+  // Any step of the calls may have set or renewed the deadline.
+  const auto add_unfired = [&](NodeId node, Time length_us) {
+    Deadline& added = unfired.emplace_back(
+        deadline_at(call_steps_us_.front() + length_us, own_, node, length_us));
+    added.is_stored = node == nobody;
+    added.steps_us.push_back(std::max(added.steps_us.back(), call_steps_us_.back() + length_us));
+  };
   for (const auto& [timer, length_us] : exercised.coverage.longest_timers_us) {
     const auto is_same = [&, timer = timer](const Deadline& one) {
       return one.node == timer.first && fuzz::timer_size_class(one.length_us) == timer.second;
     };
-    if (length_us > activity_.affordable_us(unfired_timer_steps_max) ||
-        std::any_of(deadlines.begin(), deadlines.end(), is_same))
-      continue;
-    // Any step of the calls may have set or renewed it.
-    Deadline& added = unfired.emplace_back(
-        deadline_at(call_steps_us_.front() + length_us, own_, timer.first, length_us));
-    added.steps_us.push_back(std::max(added.steps_us.back(), call_steps_us_.back() + length_us));
+    if (length_us <= activity_.affordable_us(unfired_timer_steps_max) &&
+        std::none_of(deadlines.begin(), deadlines.end(), is_same))
+      add_unfired(timer.first, length_us);
   }
+  for (const Time length_us : stored_lengths_us_) add_unfired(nobody, length_us);
   std::stable_sort(unfired.begin(), unfired.end(),
                    [](const Deadline& a, const Deadline& b) { return a.length_us > b.length_us; });
   unfired.resize(std::min(unfired.size(), deadlines_per_call_max));
@@ -341,9 +357,8 @@ Variation WorkloadVariations::with_races(Variation variation) const {
   constexpr std::ptrdiff_t leading_races = 6;
   std::vector<Setup>& cases = variation.cases;
   const std::ptrdiff_t near_cases = std::ssize(cases);
-  add_races(variation, variation.kind, [this](const Deadline& one) {
-    return one.node == nobody || !is_long_expiry(one.node, one.length_us);
-  });
+  add_races(variation, variation.kind,
+            [this](const Deadline& one) { return !is_long_expiry(one.node, one.length_us); });
   std::rotate(cases.begin() + std::min(near_cases, leading_near_cases), cases.begin() + near_cases,
               cases.begin() + std::min(near_cases + leading_races, std::ssize(cases)));
   return variation;
@@ -399,6 +414,7 @@ std::vector<std::set<NodeId>> WorkloadVariations::sequences() const {
     if (client.may_respace) by_role[role].insert(client.node);
   }
   std::vector<std::set<NodeId>> all;
+  all.reserve(all.size() + by_role.size());
   for (auto& [role, nodes] : by_role) all.push_back(std::move(nodes));
   return all;
 }
@@ -448,13 +464,19 @@ void WorkloadVariations::add_calls_at_expiry(const LongTimer& expiry,
   Variation race = late;
   race.what = phrase("a call that races with {}", {expiry.name});
   race.consequence = Consequence::workload;
+  if (expiry.node == nobody) race.effort = {.cases_with_faults = 4, .random_runs = 0};
   for (const VariationKind kind : {VariationKind::second_call, VariationKind::spacing}) {
     add_races(race, kind, [&](const Deadline& one) {
       return one.node == expiry.node &&
              fuzz::timer_size_class(one.length_us) == fuzz::timer_size_class(expiry.length_us);
     });
   }
-  if (race.cases.empty()) return;  // no run can afford to wait for it
+  if (race.cases.empty()) {  // no run can afford to wait for it
+    race.gap =
+        phrase("a call near {}, which is too far ahead; shorten that deadline", {expiry.name});
+    if (expiry.node == nobody && !late_calls_.empty()) variations.push_back(std::move(race));
+    return;
+  }
   late.backgrounds = race.backgrounds;
   for (const LateCall& call : late_calls_)
     add_case(late, call.calls.delayed_by(expiry.length_us + expiry.length_us / 10), own_);
@@ -511,7 +533,8 @@ std::vector<Variation> WorkloadVariations::others(const Exercised& exercised) {
                             .cases = {with_default(own_, "timeout", timeout)}});
     }
   }
-  std::erase_if(variations, [](const Variation& one) { return one.cases.empty(); });
+  std::erase_if(variations,
+                [](const Variation& one) { return one.cases.empty() && one.gap.empty(); });
   return variations;
 }
 

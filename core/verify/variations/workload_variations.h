@@ -78,7 +78,8 @@ class WorkloadVariations {
   const SearchControl& control_;
   RaceScale scale_;
   std::vector<Client> clients_;
-  std::vector<Time> call_steps_us_;  // the steps that the calls cause, from the first call on
+  std::vector<Time> stored_lengths_us_;  // of the stored deadlines that a run can wait for
+  std::vector<Time> call_steps_us_;      // the steps that the calls cause, from the first call on
   bool has_moved_calls_ = false;
   std::vector<LateCall> late_calls_;
 };

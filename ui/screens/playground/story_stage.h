@@ -38,7 +38,7 @@ class StoryStage {
   };
 
   std::vector<Input> draw_run(Workspace& workspace, const StagedRun& staged, const Rect& rect);
-  void draw_picture(RunDocument& run, Pane& pane, const Rect& card, bool is_own);
+  void draw_picture(RunDocument& workspace, Pane& pane, const Rect& card, bool is_own);
 
   Pane own_;
   Pane other_;

@@ -20,17 +20,33 @@ std::uint32_t origins_of(std::uint32_t variables, std::uint64_t origins) {
   return found & ~1U;
 }
 
+// The variable of the source's event that `event` continues, or no_variable if `event` is new.
+// A node works through its inbox with one wake after another, all at the same instant. These count
+// as one event, because zone inclusion could otherwise postpone each of them in turn.
+Variable origin_of(const PendingEvent& event, Variable at, const TimedState& before,
+                   const Zone& zone) {
+  using Kind = PendingEvent::Kind;
+  for (const PendingEvent& earlier : before.pending) {
+    if (earlier.kind == Kind::crash || earlier.at == no_variable) continue;
+    const bool is_next_wake = event.kind == Kind::wake && earlier.kind == Kind::wake &&
+                              event.node == earlier.node && zone.bound(at, earlier.at) == 0 &&
+                              zone.bound(earlier.at, at) == 0;
+    if (earlier.at == at || is_next_wake) return earlier.at;
+  }
+  return no_variable;
+}
+
 }  // namespace
 
 void RunGraph::add_step(std::uint64_t source, const TimedState& before, std::uint64_t target,
-                        std::span<const Variable> kept) {
+                        const TimedTransition& after, std::span<const Variable> kept) {
   std::uint64_t origins = 0;
-  for (const PendingEvent& event : before.pending) {
-    const auto place = std::find(kept.begin(), kept.end(), event.at);
-    const auto variable = static_cast<Variable>(place - kept.begin()) + 1;
-    if (place != kept.end() && event.kind != PendingEvent::Kind::crash &&
-        std::max(variable, event.at) <= followed_variables)
-      origins |= static_cast<std::uint64_t>(event.at) << 4 * variable;
+  for (const PendingEvent& event : after.state.pending) {
+    if (event.at == no_variable) continue;
+    const Variable origin =
+        origin_of(event, kept[static_cast<std::size_t>(event.at - 1)], before, after.zone);
+    if (origin != no_variable && std::max(event.at, origin) <= followed_variables)
+      origins |= static_cast<std::uint64_t>(origin) << 4 * event.at;
   }
   edges_.push_back({source, target, origins});
 }

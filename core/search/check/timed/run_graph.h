@@ -12,9 +12,10 @@ namespace netsplit::check {
 
 class RunGraph {
  public:
-  // `kept` has the variables of the step's zone that become the target's variables.
+  // `after` has the target's state, but still the step's zone. `kept` has the variables of that
+  // zone that become the target's variables.
   void add_step(std::uint64_t source, const TimedState& before, std::uint64_t target,
-                std::span<const Variable> kept);
+                const TimedTransition& after, std::span<const Variable> kept);
   // The runs from `source` continue as runs from the state that covers it.
   void add_cover(std::uint64_t source, std::uint64_t target);
   void absorb(RunGraph& other);

@@ -176,7 +176,7 @@ void TimedModel::for_each_transition(State state, bool logs, Memory& memory,
     const State successor = store(transition, kept, plan_.has(Reduction::zone_inclusion) && !logs,
                                   {{}, state.key, actions++}, memory);
     if (keeps_edges && transition.state.faults.total() == from.state.faults.total())
-      memory.graph.add_step(state.key, from.state, successor.key, kept);
+      memory.graph.add_step(state.key, from.state, successor.key, transition, kept);
     visit(transition, kept, successor);
     return !must_stop();
   });
