@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <vector>
 
+#include "cli/loader.h"
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
@@ -69,12 +70,12 @@ void note_changed_run(const Json& file, const Scenario& scenario, const std::str
 Result<Source> find_source(const std::string& what) {
   if (const Scenario* known = find_scenario(what)) return Source{*known, std::nullopt};
   if (what == "-" || platform::exists(what)) {
-    const Result<std::string> read = read_input(what);
+    const Result<std::string> read = read_design_file(what);
     if (!read) return read.failure();
     const std::string where = what == "-" ? "standard input" : what;
     const Result<std::string> text =
         with_script_beside(read.value(), where, [&](const std::string& name) {
-          return read_input((std::filesystem::path(what).parent_path() / name).string());
+          return read_design_file((std::filesystem::path(what).parent_path() / name).string());
         });
     if (!text) return text.failure();
     const Result<Json> json = parse_json(text.value(), where);

@@ -3,6 +3,7 @@
 
 #include "cli/commands.h"
 #include "cli/common.h"
+#include "cli/loader.h"
 #include "cli/output_file.h"
 #include "cli/printed_command.h"
 #include "core/base/error_text.h"
@@ -16,6 +17,7 @@ namespace {
 struct NewOptions {
   std::string path;
   std::string from;
+  std::string route;
 };
 
 Status write_text(const std::string& path, std::string_view text) {
@@ -24,13 +26,25 @@ Status write_text(const std::string& path, std::string_view text) {
   return opened ? file.save(text) : opened;
 }
 
+int new_test_for(const std::string& path, const std::string& route) {
+  const Result<std::string> text = test_file_for(path, route);
+  if (const Status written = text ? write_text(path, text.value()) : text.failure(); !written)
+    return refuse(written.error());
+  print("Created " + path + ", a test of " + route +
+        ". Check its lines marked TODO, and verify it with: " + command_on_file("verify", path) +
+        "\n");
+  return as_expected;
+}
+
 int new_command(const NewOptions& options) {
-  const auto& [path, from] = options;
-  if (!path.ends_with(".js"))
-    return refuse("new: expected a file name that ends in .js, such as mine.js; found \"" + path +
-                  "\"");
+  const auto& [path, from, route] = options;
+  if (!path.ends_with(".js") && !is_typescript(path))
+    return refuse("new: expected a file name that ends in .js or .ts, such as mine.js; found \"" +
+                  path + "\"");
+  if (!from.empty() && !route.empty()) return refuse("new: expected either --from or --for");
   if (platform::exists(path))
     return refuse("new: " + path + " already exists and was not changed; choose another name");
+  if (!route.empty()) return new_test_for(path, route);
   if (!from.empty() && script::template_text(from).empty()) {
     std::vector<std::string> names(script::designs.begin(), script::designs.end());
     names.insert(names.end(), script::twins.begin(), script::twins.end());
@@ -61,11 +75,17 @@ void add_new_command(Commands& commands) {
                "Start from a design (checkout, recharge, webhooks, stock, mailing, offsets, "
                "early_job) or a protocol (lease_lock, two_phase_commit, raft, gossip) [default: "
                "a small client and server with a bug to find]");
+  command.text("--for", "ROUTE", options.route,
+               "Write a test of this Stripe webhook handler in a Next.js project");
   command.help(
-      {"The command also writes netsplit.d.ts, the type declarations for editors, next to FILE.",
+      {"Without --for, the command also writes netsplit.d.ts, the type declarations for editors, "
+       "next to FILE.",
        {{"Create a protocol and verify it", {"netsplit new mine.js", "netsplit verify mine.js"}},
         {"Test a design with a cache and a payment provider",
          {"netsplit new checkout.js --from checkout", "netsplit verify checkout.js"}},
+        {"Test your own webhook handler",
+         {"netsplit new hook.netsplit.ts --for app/api/webhooks/stripe/route.ts",
+          "netsplit verify hook.netsplit.ts"}},
         {"Start from the Raft implementation", {"netsplit new my-raft.js --from raft"}}},
        {{as_expected, "The file was created"},
         {bad_input, "FILE already exists or cannot be written, or the input is invalid"}}});

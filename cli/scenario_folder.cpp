@@ -84,7 +84,8 @@ Result<std::vector<std::string>> scenarios_in(const std::string& folder) {
       continue;
     }
     const std::string extension = lower_case(path.extension().string());
-    if (extension == ".json" || extension == ".js" || extension == ".mjs")
+    if (extension == ".json" || extension == ".js" || extension == ".mjs" ||
+        path.string().ends_with(".netsplit.ts"))
       files.push_back(path.string());
   }
   if (fault) return Error{folder + ": " + fault.message()};

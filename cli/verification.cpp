@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cli/line_wrap.h"
+#include "cli/loader.h"
 #include "cli/printed_command.h"
 #include "cli/regression_file.h"
 #include "cli/script_warnings.h"
@@ -62,7 +63,7 @@ VerifyRequest request_for(const VerifyOptions& options, const std::string& what)
   request.explains_every_message = options.every_message;
   if (!options.time && request.runs_max == UINT64_MAX)
     request.finishing_ms_max = request.must_finish ? endless_finishing_ms : usual_finishing_ms;
-  if (what.ends_with(".js") || what.ends_with(".mjs"))
+  if (what.ends_with(".js") || what.ends_with(".mjs") || is_typescript(what))
     request.file = what.substr(what.find_last_of("/\\") + 1);
   return request;
 }

@@ -6,7 +6,15 @@ add_custom_target(netsplit_version
   BYPRODUCTS ${version_source} COMMENT "Reading the commit" VERBATIM)
 set_source_files_properties(${version_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a commit recompiles only this
 
-add_executable(netsplit ${cli_sources} ${version_source} ${windows_resources})
+file(GLOB loader_files CONFIGURE_DEPENDS cli/loader/*.mjs cli/loader/package.json cli/loader/runtime/*.js)
+set(loader_source ${NETSPLIT_GENERATED}/embedded_loader.cpp)
+add_custom_command(OUTPUT ${loader_source}
+  COMMAND ${CMAKE_COMMAND} -D KIND=loader -D OUT=${loader_source} -D ROOT=${PROJECT_SOURCE_DIR}/cli/loader
+    -D "FILES=${loader_files}" -P ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake
+  DEPENDS ${loader_files} ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake VERBATIM)
+set_source_files_properties(${loader_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+add_executable(netsplit ${cli_sources} ${version_source} ${loader_source} ${windows_resources})
 add_dependencies(netsplit netsplit_version)
 netsplit_runs_seldom(netsplit)
 netsplit_optimise_lightly(netsplit)

@@ -6,6 +6,7 @@
 #   KIND=translations    OUT FILES        ui/text/translation.h's embedded_german()
 #   KIND=page_translations OUT FILES      the text that it is, for the page to fetch
 #   KIND=script_texts    OUT FILES        core/script/embedded_texts.h's functions, each called as its file
+#   KIND=loader          OUT ROOT FILES   cli/loader.h's loader_files()
 #   KIND=json            OUT FILES NAMESPACE  the function STEM_text() of one file
 #   KIND=fonts           OUT FONTS        core/report/picture/fonts_embedded.h's functions; FONTS is a list of function=file
 
@@ -92,8 +93,8 @@ elseif(KIND STREQUAL "script_texts")
     get_filename_component(name ${file} NAME_WE)
     if(file MATCHES "/(protocols|11-designs)/[^/]*$")
       string(APPEND templates "  if (name == \"${name}\") return R\"js(${text})js\";\n")
-    elseif(file MATCHES "/parts/[^/]*$")
-      string(APPEND parts "  if (file == \"${name}.js\") return R\"js(${text})js\";\n")
+    elseif(file MATCHES "/parts/((app/)?[^/]*)$")
+      string(APPEND parts "  if (file == \"${CMAKE_MATCH_1}\") return R\"js(${text})js\";\n")
     else()
       string(APPEND functions "std::string_view netsplit::script::${name}_text() {\n  return R\"js(${text})js\";\n}\n")
     endif()
@@ -101,6 +102,15 @@ elseif(KIND STREQUAL "script_texts")
   file(WRITE ${OUT} "#include \"core/script/embedded_texts.h\"\n\n${functions}"
     "std::string_view netsplit::script::template_text(std::string_view name) {\n${templates}  return {};\n}\n"
     "std::string_view netsplit::script::part_text(std::string_view file) {\n${parts}  return {};\n}\n")
+elseif(KIND STREQUAL "loader")
+  set(entries)
+  foreach(file IN LISTS FILES)
+    file(READ ${file} text)
+    file(RELATIVE_PATH name ${ROOT} ${file})
+    string(APPEND entries "  {\"${name}\", R\"loader(${text})loader\"},\n")
+  endforeach()
+  file(WRITE ${OUT} "#include \"cli/loader.h\"\n\n#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n\n"
+    "std::vector<netsplit::cli::LoaderFile> netsplit::cli::loader_files() {\n  return {\n${entries}  };\n}\n")
 elseif(KIND STREQUAL "json")
   cmake_path(GET FILES STEM name)
   file(READ ${FILES} text)

@@ -7,6 +7,9 @@ target_link_libraries(netsplit PRIVATE netsplit_npm_sandbox)
 
 set(NETSPLIT_NPM_TARBALL ${CMAKE_BINARY_DIR}/packages/netsplit-${PROJECT_VERSION}.tgz)
 set(stage ${CMAKE_BINARY_DIR}/npm)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cli/loader/package.json)
+file(READ cli/loader/package.json loader_package)
+string(JSON NETSPLIT_LOADER_DEPENDENCIES GET "${loader_package}" dependencies)
 configure_file(packaging/npm/package.json.in ${NETSPLIT_GENERATED}/package.json @ONLY)
 file(GLOB launcher CONFIGURE_DEPENDS packaging/npm/*.mjs packaging/npm/README.md)
 set(files ${launcher} ${NETSPLIT_GENERATED}/package.json ${PROJECT_SOURCE_DIR}/web/serve.mjs ${PROJECT_SOURCE_DIR}/LICENSE

@@ -112,6 +112,7 @@ class CallWriter {
 
   // `tx.insert` as the source has it. A call that goes through a helper gets the receiver's name.
   std::string function_of(const Exchange& call) const {
+    if (!call.request.function.empty()) return printable(call.request.function);
     if (!transaction_command(run_, call).empty()) return name_of_node(call.to) + ".transaction";
     const auto [object, method] = run_.source.object_and_method(call.offset);
     if (capitalized(std::string(method)) == call.name)

@@ -13,6 +13,7 @@
 #include "core/library/library.h"
 #include "core/library/mangled_link.h"
 #include "core/library/share_link_dictionary_v1.h"
+#include "core/run/script_bundle.h"
 #include "core/run/trace/prefix_hashes.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
@@ -383,6 +384,8 @@ Result<std::string> unpack_link(std::string_view text) {
 }  // namespace
 
 Result<std::string> encode_share_link(const ShareLink& link) {
+  if (const auto& code = link.scenario.setup.code.text; code != nullptr && has_project(*code))
+    return Error{phrase("a share link never contains a project's source; save the run with --out")};
   std::string json = compact_json(link_json(link));
   std::string text;
   // Markdown takes a last "_" for no part of an address; with a space more the link ends otherwise.

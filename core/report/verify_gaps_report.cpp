@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/explain/design_source.h"
 #include "core/report/fuzz_report.h"
 #include "core/report/variation_report.h"
 
@@ -59,6 +60,14 @@ Phrase missing_faults_phrase(const VerifyReport& report) {
   return joined(clauses, "; ");
 }
 
+Phrase remarks_phrase(const VerifyReport& report, Remark kind, const char* separator) {
+  std::vector<Phrase> texts;
+  for (const auto& [own_kind, text] : report.remarks) {
+    if (own_kind == kind) texts.push_back(supplied(explain::printable(text)));
+  }
+  return joined(texts, separator);
+}
+
 Json call_json(const TriedCall& call) {
   Json json = {{"line", call.line},
                {"column", call.column},
@@ -86,7 +95,7 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
   };
   const bool has_other_verdict = any_property([](const auto& one) { return !one.counterexample; });
   if (report.verdict() == RunVerdict::not_as_expected || !has_other_verdict ||
-      report.random.runs == 0)
+      report.random.runs == 0 || report.is_refused)
     return lines;
   const auto add = [&](Phrase label, Phrase text) {
     if (!text.empty()) lines.push_back({std::move(label), std::move(text), {}});
@@ -95,6 +104,7 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
   if (!report.handlers_not_run.empty()) idle.push_back(handlers_phrase(report.handlers_not_run));
   idle.push_back(calls_phrase(report, [](const TriedCall& call) { return call.request.empty(); }));
   add(phrase("Not exercised"), joined(idle, ", "));
+  add(phrase("No effect"), remarks_phrase(report, Remark::no_effect, "; "));
   add(phrase("No success"), calls_without(report, CallOutcome::succeeded));
   std::vector<Phrase> waits;
   for (const VerifiedProperty& one : report.properties) {
@@ -129,7 +139,31 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
   return lines;
 }
 
+std::vector<CoverageLine> remark_lines(const VerifyReport& report) {
+  std::vector<CoverageLine> lines;
+  if (report.outcome() == VerifyOutcome::not_tested) return lines;
+  const std::pair<Remark, Phrase> processes[] = {
+      {Remark::fresh_process, phrase("a fresh heap for each request")},
+      {Remark::long_lived_process, phrase("one long-lived process")}};
+  for (const auto& [kind, process] : processes) {
+    const Phrase count = remarks_phrase(report, kind, ", ");
+    if (count.empty()) continue;
+    lines.push_back({phrase("Tested"), phrase("{}; duplicated or late events in each run: up to {}",
+                                              {process, count})});
+  }
+  if (const Phrase places = remarks_phrase(report, Remark::minor_difference, ", "); !places.empty())
+    lines.push_back(
+        {phrase("Minor"),
+         phrase("a repeated or failed request can change {}; the option ignore hides this",
+                {places})});
+  return lines;
+}
+
 void add_gaps(Json& json, const VerifyReport& report) {
+  for (const auto& [kind, text] : report.remarks) {
+    if (static_cast<std::size_t>(kind) < enumerator_names<Remark>().size())
+      json["remarks"].push_back({{"kind", enumerator_name_of(kind)}, {"text", text}});
+  }
   const fuzz::SingleFaultReport& single = report.single_faults;
   json["single_faults"] = {{"runs", single.runs},
                            {"listed", single.faults},

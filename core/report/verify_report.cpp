@@ -436,6 +436,7 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
          phrase("{}; otherwise {} is violated", {one->assumption, supplied(one->violated->name)})});
   }
   for (CoverageLine& line : variation_lines(report)) lines.push_back(std::move(line));
+  for (CoverageLine& line : remark_lines(report)) lines.push_back(std::move(line));
   lines.push_back({phrase("Fault model"), fault_model_phrase(scenario)});
   const fuzz::Report& random = report.random;
   for (const Gap& gap : gaps_of(report)) lines.push_back(gap.line());
@@ -480,6 +481,7 @@ std::vector<CoverageLine> verify_caveats(const Scenario& scenario, const VerifyR
   for (const Gap& gap : gaps_of(report)) {
     if (gap.is_prominent) lines.push_back(gap.line());
   }
+  for (CoverageLine& line : remark_lines(report)) lines.push_back(std::move(line));
   for (CoverageLine& line : scenario_limitations(scenario, report))
     lines.push_back(std::move(line));
   return lines;
@@ -517,6 +519,7 @@ std::string verified_properties_text(const VerifyReport& report, VerifyDetail de
   for (const TriedVariation* one : failed_variations(report, Consequence::assumption)) {
     if (detail.explains_assumptions) text += "\n" + variation_text(*one);
   }
+  if (report.is_refused && text.empty()) return {};  // the headline has the reason
   return text + (text.empty() ? "" : "\n") + grouped_verdicts_text(others, detail);
 }
 

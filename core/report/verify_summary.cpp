@@ -43,7 +43,7 @@ Phrase untested_headline(const VerifyReport& report) {
     return phrase("Not tested: the code threw no error, but you need a property of your own");
   const VerifiedProperty& first = *untested.front();
   const Phrase why = verdict_from(first).why_not_tested;
-  if (first.is_error_check()) return phrase("Not tested: {}", {why});
+  if (first.is_error_check() || report.is_refused) return phrase("Not tested: {}", {why});
   return phrase("Not tested: {}, because {}", {supplied(first.name), why});
 }
 

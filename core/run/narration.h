@@ -19,7 +19,8 @@ struct NarratedMessage {
   std::string text;
   std::string transaction;  // the id of the database transaction that a statement belongs to
   bool is_read = false;     // the request only reads the receiver's data
-  FIELDS(kind, call, text, transaction, is_read)
+  std::string function;     // the call in a project's own code that has sent the request
+  FIELDS(kind, call, text, transaction, is_read, function)
 };
 
 // Something that a handler did, and that the trace does not show.

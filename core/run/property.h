@@ -27,6 +27,7 @@ struct ScriptError {
   Kind kind = Kind::none;
   std::int32_t line = 0;  // in the bundled source; 0 if it is unknown
   std::int32_t column = 0;
+  bool is_refusal = false;  // the code is not wrong, but Netsplit cannot test it
   friend bool operator==(const ScriptError&, const ScriptError&) = default;
 };
 

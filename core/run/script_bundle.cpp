@@ -11,6 +11,7 @@ namespace netsplit {
 namespace {
 
 constexpr std::string_view file_marker = "\n//# file: ";
+constexpr std::string_view sources_marker = "\n//# sources:";
 
 std::int32_t lines_in(std::string_view text) {
   return static_cast<std::int32_t>(std::count(text.begin(), text.end(), '\n'));
@@ -65,6 +66,20 @@ BundlePlace place_in_bundle(std::string_view bundle, std::int64_t offset) {
   return {{}, line, line, column};
 }
 
+bool has_project(std::string_view bundle) { return bundle.find(sources_marker) != bundle.npos; }
+
+std::string_view design_code(std::string_view bundle) {
+  return bundle.substr(0, bundle.find(sources_marker));
+}
+
+std::string_view project_line(std::string_view bundle, std::string_view name) {
+  const std::string marker = "\n//# " + std::string(name) + ": ";
+  const std::size_t at = bundle.find(marker, design_code(bundle).size());
+  if (at == bundle.npos) return {};
+  const std::string_view rest = bundle.substr(at + marker.size());
+  return rest.substr(0, rest.find('\n'));
+}
+
 bool is_relative_import(std::string_view specifier) {
   return specifier.starts_with("./") || specifier.starts_with("../");
 }
@@ -89,6 +104,7 @@ std::string import_path(std::string_view importer, std::string_view specifier) {
 
 Result<std::string> with_imported_files(
     std::string script, const std::function<Result<std::string>(const std::string&)>& read) {
+  if (has_project(script)) return script;
   const std::vector<BundledFile> files = bundled_files(script);
   std::vector<std::string> paths;
   std::vector<FileImport> imports;

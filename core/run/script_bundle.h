@@ -34,6 +34,15 @@ struct BundlePlace {
 // An offset outside the bundle counts as its nearer end.
 BundlePlace place_in_bundle(std::string_view bundle, std::int64_t offset);
 
+// The command line's loader (cli/loader) appends a project to its test file: a line "//# sources:",
+// the project's own files, which are only quoted, a line "//# project: JSON" for "netsplit/app",
+// and a line "//# process: STRING" with the bundle that core/script/interpreter/process.h runs.
+bool has_project(std::string_view bundle);
+// The bundle without its project.
+std::string_view design_code(std::string_view bundle);
+// The rest of the line "//# NAME: ", or nothing if there is no project.
+std::string_view project_line(std::string_view bundle, std::string_view name);
+
 bool is_relative_import(std::string_view specifier);
 // The path of the file that `specifier` names in the file `importer`.
 std::string import_path(std::string_view importer, std::string_view specifier);

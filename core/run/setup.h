@@ -67,6 +67,8 @@ struct Code {
 // The protocol of a setup with a source.
 inline constexpr std::string_view script_protocol = "script";
 inline constexpr std::size_t code_bytes_max = 1 << 20;
+// The limit for a script together with its project, and for a file that contains both.
+inline constexpr std::size_t project_bytes_max = 24 << 20;
 
 // Midnight UTC on 1 January 2026. That day is a Thursday like the first day of 1970, so days and
 // weeks begin at the same times of a run with either date.

@@ -8,6 +8,7 @@
 #include "core/run/clock_constants.h"
 #include "core/run/generator_switch.h"
 #include "core/run/random_requests.h"
+#include "core/run/script_bundle.h"
 #include "core/scenario/challenges/challenge_json.h"
 #include "core/scenario/earlier_formats.h"
 #include "core/scenario/fault_model_json.h"
@@ -141,7 +142,7 @@ void read_around(const JsonCursor& root, SetupNames& names, Scenario& scenario) 
 
 bool uses_start_date(const Setup& setup) {
   return setup.protocol == script_protocol && setup.code.text != nullptr &&
-         mentions_date(*setup.code.text);
+         mentions_date(design_code(*setup.code.text));
 }
 
 const ProtocolInfo* read_protocol(const JsonCursor& root, Setup& setup) {
@@ -158,7 +159,7 @@ const ProtocolInfo* read_protocol(const JsonCursor& root, Setup& setup) {
     if (at && setup.protocol != script_protocol)
       at->fail("with \"code\", the protocol must be \"script\" or omitted");
     setup.protocol = script_protocol;
-    setup.code.text = std::make_shared<const std::string>(code->text(code_bytes_max, true));
+    setup.code.text = std::make_shared<const std::string>(code->text(project_bytes_max, true));
   }
   if (const auto defaults = root.find("defaults"); defaults && !defaults->members().empty()) {
     if (!code) defaults->fail(phrase("only a design with parts has defaults"));

@@ -24,7 +24,8 @@ struct Fault {
   std::int32_t column = 0;
   std::string text;          // one sentence: what, and what to write instead
   std::string in_file = {};  // "shop.js:5", if the line belongs to an imported file
-  FIELDS(line, column, text, in_file)
+  bool is_refusal = false;   // see ScriptError
+  FIELDS(line, column, text, in_file, is_refusal)
 };
 
 struct Declaration {

@@ -110,6 +110,22 @@ declare function withoutUndefined(value: any): any;
 declare function noteSelector(name: string, hasData?: boolean): void;
 /** Prints a warning, at the script's line that is running, or else at the first occurrence of `word`. */
 declare function noteMistake(text: string, word?: string): void;
+/** Used by `asIfOnce` and by "netsplit/app". A design needs none of it. */
+declare const netsplitHost: {
+  /** What the loader has learnt about the project, as JSON. */
+  project: string;
+  /** The variant of the reference run that this is, if it is one. */
+  referenceRun: "early" | "other" | "late" | null;
+  /** Returns what the project's process does after the last of these events. All texts are JSON. */
+  runProcess(events: string[]): string;
+  /** Makes the verdict "not tested", for this reason. */
+  refuse(reason: string): never;
+  /** Returns what the running property reports at the end of a reference run. */
+  referenceOutcome(key: string): string;
+  /** Calls the function only if no result is known for this key. */
+  remembered(key: string, compute: () => string): string;
+  remark(kind: number, text: string): void;
+};
 /** Tells `verify` that this run depends on a simplification of a built-in part, which `verify` then lifts, or lists under "Not modelled". */
 declare function noteSimplification(name: string): void;
 /** Tells an explanation that this timer releases a message which a part has never delivered. */
@@ -704,6 +720,11 @@ declare module "netsplit/parts" {
   export function neverNegative(numbers: Selector<number | number[]>, options?: HelperOptions | Sentence): Property;
   /** For `eventually`: each required value occurs exactly once in the actual list. */
   export function exactlyOnce(lists: { actual: Selector<Iterable<unknown>>; required: Selector<Iterable<unknown>> }, options?: HelperOptions | Sentence): Property;
+  /**
+   * For `eventually`: the rows, effects and results equal those of a run that makes the same calls one at a time, without faults.
+   * `ignore` lists places that may differ, such as "db.audit" or "db.orders.attempts".
+   */
+  export function asIfOnce(options?: { ignore?: string[] }): Property;
   /** For `eventually`: the two values are equal. */
   export function agree(one: Selector<unknown>, other: Selector<unknown>, options?: HelperOptions | Sentence): Property;
 }

@@ -3,12 +3,15 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/base/packed.h"
+#include "core/run/setup.h"
 #include "core/sim/context.h"
 
 namespace netsplit::script {
@@ -37,11 +40,21 @@ struct Event {
 // What it takes on the wire.
 inline std::int64_t size_in_bytes(const Event& event) { return packed_size(event.content.bytes); }
 
+// See core/script/engine/reference_runs.h.
+struct ReferenceRuns {
+  Setup setup;  // without a schedule
+  std::mutex guard;
+  std::map<std::string, std::string> outcomes;
+};
+// The changed defaults of a reference run begin with this text.
+inline constexpr std::string_view reference_default = R"({"referenceRun":")";
+
 struct Parameters {
   std::shared_ptr<const Script> script;
   std::vector<std::int64_t> values;                // in the order of the declaration
   std::shared_ptr<CheckedVerdicts> verdicts = {};  // in a check
   Warnings* warnings = nullptr;                    // the script's
+  ReferenceRuns* references = nullptr;             // the script's, if it may need any
 };
 
 using ScriptContext = Context<Event, Event, Parameters>;

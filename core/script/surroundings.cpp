@@ -69,6 +69,16 @@ void EngineSurroundings::observe(const Observation& observation) {
   notify_probe(context_ != nullptr ? context_->self() : nobody, observation);
 }
 
+std::optional<std::string> EngineSurroundings::reference_outcome(const std::string& key) {
+  ReferenceRuns* runs = params().references;
+  if (runs == nullptr || missing_run_ == nullptr) return std::nullopt;
+  const std::lock_guard lock(runs->guard);
+  const auto known = runs->outcomes.find(key);
+  if (known != runs->outcomes.end()) return known->second;
+  *missing_run_ = key;
+  return std::nullopt;
+}
+
 Time EngineSurroundings::wall_clock() {
   observe({Observation::Kind::wall_clock_read});
   return no_routine().wall_clock();

@@ -73,6 +73,8 @@ class Surroundings {
   virtual std::vector<EstablishedFact> facts(const std::string& name) = 0;
   virtual std::vector<EstablishedFact> contradiction(const std::string& name) = 0;  // two, or none
   virtual std::vector<MessageInFlight> messages() = 0;
+  // Nothing if that run has not been made yet; see core/script/engine/reference_runs.h.
+  virtual std::optional<std::string> reference_outcome(const std::string& key) = 0;
 
   // For views, oldest first. Other callers get nothing.
   virtual std::optional<std::vector<RecentStep>> recent_steps() = 0;
@@ -128,8 +130,12 @@ class EngineSurroundings final : public Surroundings {
   explicit EngineSurroundings(ScriptContext& context, Routine* routine = nullptr)
       : topology_(&context.topology()), context_(&context), routine_(routine) {}
   explicit EngineSurroundings(const RunView& view, Reading* read = nullptr,
-                              Routine* routine = nullptr)
-      : topology_(&view.topology()), routine_(routine), view_(&view), read_(read) {}
+                              Routine* routine = nullptr, std::string* missing_run = nullptr)
+      : topology_(&view.topology()),
+        routine_(routine),
+        view_(&view),
+        read_(read),
+        missing_run_(missing_run) {}
   EngineSurroundings(const RunView& view, std::vector<RecentStep> recent)
       : topology_(&view.topology()), view_(&view), recent_(std::move(recent)) {}
   explicit EngineSurroundings(NodeNames names) : names_(names) {}
@@ -170,6 +176,7 @@ class EngineSurroundings final : public Surroundings {
   std::vector<EstablishedFact> facts(const std::string& name) override;
   std::vector<EstablishedFact> contradiction(const std::string& name) override;
   std::vector<MessageInFlight> messages() override;
+  std::optional<std::string> reference_outcome(const std::string& key) override;
   std::optional<std::vector<RecentStep>> recent_steps() override { return recent_; }
 
  private:
@@ -190,6 +197,7 @@ class EngineSurroundings final : public Surroundings {
   Routine* routine_ = nullptr;
   const RunView* view_ = nullptr;
   Reading* read_ = nullptr;
+  std::string* missing_run_ = nullptr;  // gets the key of a reference run that must be made
   NodeNames names_;
   std::optional<std::vector<RecentStep>> recent_;
 };

@@ -565,6 +565,7 @@ class Verifier {
       }
     }
     report_.saving_mattered = coverage.saving_mattered;
+    report_.remarks = coverage.remarks;
     if (node_stage_) node_stage_->run(report_);
     std::erase_if(report_.properties,
                   [&](const VerifiedProperty& one) { return !is_reported(one); });

@@ -106,6 +106,7 @@ struct VerifyReport {
   std::uint64_t states = 0;   // that the model checkers visited
   std::string unsupported;    // why the timed check cannot explore this scenario; may be empty
   bool is_fruitless = false;  // no client operation succeeds in the scenario's own run
+  bool is_refused = false;    // Netsplit cannot test the code, and the properties' obstacle says why
   bool reached_memory_limit = false;  // a model checker did
   // Why the proofs were withdrawn. After the first time, the checks use no reductions.
   std::vector<Phrase> withdrawals;
@@ -113,6 +114,7 @@ struct VerifyReport {
   std::int64_t audit_ms = 0;  // 0 without a time limit, so that such a report is reproducible
   std::set<check::FailedPrecondition> failed_preconditions;
   std::set<std::int64_t> saving_mattered;  // as in ScriptCoverage
+  std::set<std::pair<Remark, std::string>> remarks;
   Stop stop{};
 
   bool may_have_proofs() const { return withdrawals.size() < 2; }

@@ -199,6 +199,17 @@ bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexampl
   const PropertyState& state = found.value().properties[property.place];
   if (state.standing != PropertyStatus::violated) return false;
   const std::optional<Proof> proof = std::exchange(property.proof, std::nullopt);
+  if (const PropertyState* error = handler_error(found.value().properties);
+      state.witness.error.is_refusal || (error != nullptr && error->witness.error.is_refusal)) {
+    const std::string why = state.witness.error.is_refusal && is_faulty(state.witness)
+                                ? state.witness.why.substr(faulty_words.size())
+                                : error->witness.why;
+    report_.is_refused = true;
+    for (VerifiedProperty& one : report_.properties) {
+      if (!one.counterexample && one.obstacle.empty()) one.obstacle = why;
+    }
+    return true;
+  }
   if (is_faulty(state.witness)) {
     property.obstacle = phrase("the property cannot be evaluated: {}",
                                {state.witness.why.substr(faulty_words.size())});

@@ -147,7 +147,8 @@ std::vector<LongTimer> stored_deadlines(const Setup& setup) {
   constexpr Time length_min_us = milliseconds(100);
   std::vector<LongTimer> deadlines;
   if (setup.protocol != script_protocol) return deadlines;
-  for (const auto& [length_us, offset] : clock_constants(SourceTokens(*setup.code.text))) {
+  for (const auto& [length_us, offset] :
+       clock_constants(SourceTokens(design_code(*setup.code.text)))) {
     if (length_us < length_min_us || deadlines.size() == deadlines_max) continue;
     deadlines.push_back(
         {nobody, length_us,

@@ -23,7 +23,7 @@ if command -v sha256sum >/dev/null; then sum=$(sha256sum "$file"); else sum=$(sh
 grep -q "^${sum%% *} .$file\$" SHA256SUMS || fail "$file does not match the checksum of the release"
 
 if [[ $file == *.tgz ]]; then
-  npm install --silent --no-audit --prefix . "./$file"
+  npm install --silent --ignore-scripts --no-audit --prefix . "./$file"
   bin=$folder/node_modules/.bin
 else
   bin=$folder/bin

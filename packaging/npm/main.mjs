@@ -3,8 +3,12 @@
 // command line, compiled to WebAssembly.
 
 import { writeSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { run_cli } from './node_host.mjs';
 import { serve_command, serve_summary } from './serve_command.mjs';
+
+// cli/loader finds esbuild and its other packages among this package's dependencies.
+process.env.NETSPLIT_TOOLS ??= fileURLToPath(new URL('.', import.meta.url));
 
 const words = process.argv.slice(2);
 if (words[0] === 'serve') {

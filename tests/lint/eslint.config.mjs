@@ -20,6 +20,10 @@ export default [
     },
   },
   {
+    files: ['cli/loader/runtime/*.js'],  // modules that run in a project's process, and provide the globals of Node.js
+    languageOptions: { globals: globals.node },
+  },
+  {
     files: ['web/editor/*.js', 'ui/learn/*.js'],  // modules
     languageOptions: { sourceType: 'module', globals: { BUNDLED: 'readonly' } },
   },
@@ -29,7 +33,7 @@ export default [
       globals: Object.fromEntries(
         ['token', 'epoch', 'logIndex', 'lock', 'log', 'equal', 'hash', 'console', 'Failure', 'microseconds', 'checkedOptions', 'noteSelector',
           'noteDelayEnded', 'noteMistake', 'noteSchema', 'noteSimplification', 'resumedByTimer', 'watchedRow', 'structuredClone', 'withoutUndefined',
-          'crypto', 'setTimeout', 'setInterval'].map((name) => [name, 'readonly'])),
+          'netsplitHost', 'crypto', 'clearTimeout', 'setTimeout', 'setInterval'].map((name) => [name, 'readonly'])),
     },
   },
   {

@@ -47,10 +47,10 @@ const protocol_types = relative('', here('../../core/script/netsplit.d.ts'));
 
 // Modules run in Node, the core's and the library's scripts in the interpreter, everything else in the page or its workers.
 export function typescript(files) {
-  const is_module = (file) => /\.[cm]js$/.test(file);
+  const is_module = (file) => /\.[cm]js$/.test(file) || file.startsWith('cli/loader/');
   const in_core = (file) => /^(core|scenarios)\//.test(file);
   return [
-    ...type_errors(files.filter(is_module), in_node),
+    ...type_errors(files.filter(is_module), in_node, [here('runtime.d.ts')]),
     ...type_errors([...files.filter(in_core), protocol_types], in_interpreter),
     ...type_errors(files.filter((file) => !is_module(file) && !in_core(file)), in_page, page_types),
   ];

@@ -12,7 +12,7 @@ prints "${release_tag#v} (commit "
 
 mkdir "$work/a project"
 cd "$work/a project" || exit
-npm install --offline --no-audit --prefix . "$tarball" >"$work/out" 2>"$work/err" || fail "npm installs the tarball"
+npm install --prefer-offline --ignore-scripts --no-audit --prefix . "$tarball" >"$work/out" 2>"$work/err" || fail "npm installs the tarball"
 npx --offline netsplit run lock-gc-pause >"$work/out" 2>"$work/err" || fail "npx runs it"
 prints "no_stale_write (safety): violated, as expected"
 netsplit=$PWD/node_modules/.bin/netsplit
@@ -43,6 +43,16 @@ cmp -s merged.jsonl whole.jsonl || fail "the shards add up to the whole sweep"
 head -c 3000 "$root/tests/released/sweep.jsonl" >half.jsonl
 expect 1 "${sweep[@]}" --out half.jsonl --resume
 cmp -s half.jsonl "$root/tests/released/sweep.jsonl" || fail "it resumes a sweep of the native program"
+
+# A project's own handler, with only what the package brings.
+cp -r "$root"/tests/project/shop/{app,lib,prisma,tsconfig.json} .
+npm install --prefer-offline --ignore-scripts --no-audit "stripe@$(node -p "require('$root/tests/project/shop/package.json').dependencies.stripe")" \
+  >"$work/out" 2>"$work/err" || fail "npm installs Stripe's client"
+expect 0 new hook.netsplit.ts --for app/api/webhooks/stripe/route.ts
+expect 0 run hook.netsplit.ts
+prints "$(cat "$root/tests/project/shop/trace_hash.txt")"
+expect 1 verify hook.netsplit.ts --runs 100
+prints "User.credits is 10, but would be 5 if each request ran once."
 
 # Code from a link runs in the page's interpreter module, and gives the same run as from a file.
 package=$PWD/node_modules/netsplit

@@ -109,5 +109,5 @@ export async function start_postgres(programs, session_count) {
     throw error;
   }
   const [monitor, ...sessions] = connections;
-  return { monitor, sessions, settle: () => settle(monitor, sessions), stop };
+  return { folder, monitor, sessions, settle: () => settle(monitor, sessions), stop };
 }

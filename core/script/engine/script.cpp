@@ -10,6 +10,7 @@
 #include "core/history/linearizability/history_property.h"
 #include "core/run/changed_defaults.h"
 #include "core/run/script_bundle.h"
+#include "core/script/engine/reference_runs.h"
 #include "core/script/engine/script_session.h"
 #include "core/script/engine/script_world.h"
 #include "core/search/fuzz/node_comparison.h"
@@ -176,7 +177,8 @@ Script::Script(std::string source, Declaration declaration)
              std::count_if(declaration_.meters.begin(), declaration_.meters.end(),
                            [](const auto& meter) { return meter.stopwatch; }),
              steps_max, false},
-      checked_(checked_protocol()) {
+      checked_(checked_protocol()),
+      may_need_references_(has_project(source_) || source_.find("asIfOnce") != source_.npos) {
   for (const Fault& warning : declaration_.warnings) warnings_.add(warning);
 }
 
@@ -240,7 +242,7 @@ Interpreter& Script::interpreter() const {
 }
 
 Result<Parameters> Script::parameters(const Setup& setup) const {
-  Parameters parameters{shared_from_this(), {}, {}, &warnings_};
+  Parameters parameters{shared_from_this(), {}, {}, &warnings_, references_for(setup)};
   for (const ParameterInfo& one : info_.parameters) parameters.values.push_back(one.usual);
   for (const auto& [name, value] : setup.parameters) {
     const Result<std::size_t> found = find_parameter(info_.parameters, name, value);
@@ -248,6 +250,21 @@ Result<Parameters> Script::parameters(const Setup& setup) const {
     parameters.values[found.value()] = value;
   }
   return parameters;
+}
+
+ReferenceRuns* Script::references_for(const Setup& setup) const {
+  if (!may_need_references_ || setup.defaults.starts_with(reference_default)) return nullptr;
+  const std::lock_guard lock(references_guard_);
+  for (ReferenceRuns& runs : references_) {
+    if (runs.setup.nodes == setup.nodes && runs.setup.parameters == setup.parameters) return &runs;
+  }
+  Setup& plain = references_.emplace_back().setup;
+  plain.protocol = setup.protocol;
+  plain.code = setup.code;
+  plain.parameters = setup.parameters;
+  plain.nodes = setup.nodes;
+  plain.start_date_ms = setup.start_date_ms;
+  return &references_.back();
 }
 
 Fact Script::fact_of(const Fault& fault) const {
@@ -266,7 +283,8 @@ Verdict Script::judge_faults(const RunView& view) const {
   const EstablishedFact& first = faults[0];
   const std::lock_guard lock(faults_guard_);
   const auto known = faults_.find(first.value);
-  const std::string who = first.by == nobody ? "" : view.name(first.by) + ", ";
+  const bool is_refusal = known != faults_.end() && known->second.is_refusal;
+  const std::string who = first.by == nobody || is_refusal ? "" : view.name(first.by) + ", ";
   // What went on from a checkpoint knows the line alone.
   const std::string what = known != faults_.end()
                                ? in_words(known->second)
@@ -275,13 +293,25 @@ Verdict Script::judge_faults(const RunView& view) const {
       violated(who + what, first.by == nobody ? std::vector<NodeId>() : std::vector{first.by},
                first.event == no_event ? std::vector<EventIndex>() : std::vector{first.event});
   verdict.error = {ScriptError::Kind::in_handler, static_cast<std::int32_t>(first.key),
-                   known != faults_.end() ? known->second.column : 0};
+                   known != faults_.end() ? known->second.column : 0, is_refusal};
   return verdict;
 }
 
+// The interpreter cannot be entered twice, so a reference run is made between two evaluations.
+Verdict Script::evaluate(std::size_t property, const RunView& view, Reading* read,
+                         Routine* routine) const {
+  ReferenceRuns* references = static_cast<const Parameters*>(view.params())->references;
+  for (;;) {
+    std::string missing_run;
+    Verdict verdict =
+        interpreter().judge(EngineSurroundings(view, read, routine, &missing_run), property);
+    if (missing_run.empty() || !add_reference_run(*references, missing_run, property))
+      return verdict;
+  }
+}
+
 Verdict Script::judge(std::size_t property, const RunView& view) const {
-  if (property < declaration_.properties.size())
-    return interpreter().judge(EngineSurroundings(view), property);
+  if (property < declaration_.properties.size()) return evaluate(property, view);
   if (property == declaration_.properties.size()) return judge_faults(view);
   return check::judge_clients(*declaration_.history, view);
 }

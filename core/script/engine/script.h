@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <list>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -54,11 +55,15 @@ class Script : public std::enable_shared_from_this<Script> {
   // After the script's own properties come `no_fault`, and `linearizable` where its clients share
   // an object.
   Verdict judge(std::size_t property, const RunView& view) const;
+  // Evaluates one of the script's own properties, after making the reference runs that it needs.
+  Verdict evaluate(std::size_t property, const RunView& view, Reading* read = nullptr,
+                   Routine* routine = nullptr) const;
 
  private:
   Script(std::string source, Declaration declaration);
   check::CheckedProtocol checked_protocol() const;
   Verdict judge_faults(const RunView& view) const;
+  ReferenceRuns* references_for(const Setup& setup) const;
 
   std::string source_;
   Declaration declaration_;
@@ -73,6 +78,9 @@ class Script : public std::enable_shared_from_this<Script> {
   check::CheckedProtocol checked_;
   mutable Warnings warnings_;
   mutable std::once_flag compared_with_node_;
+  const bool may_need_references_;
+  mutable std::mutex references_guard_;
+  mutable std::list<ReferenceRuns> references_;  // for each set of nodes and parameters
   mutable std::mutex faults_guard_;
   mutable std::map<std::int64_t, Fault> faults_;  // by the hash of their text
 };

@@ -222,7 +222,7 @@ Verdict Routines::judge(const Script& script, std::size_t property, const RunVie
     roles = shared_->roles_read[property];
     key = verdict_key(property, roles, view, !shared_->shows_numbers);
   }
-  if (!key) return script.interpreter().judge(EngineSurroundings(view, &read), property);
+  if (!key) return script.evaluate(property, view, &read);
   Shard& shard = shard_of(*key);
   std::unique_lock lock(shard.guard);
   if (const auto found = shard.known.find(*key); found != shard.known.end()) {
@@ -234,8 +234,7 @@ Verdict Routines::judge(const Script& script, std::size_t property, const RunVie
   }
   lock.unlock();
   Known known;
-  Verdict verdict =
-      script.interpreter().judge(EngineSurroundings(view, &read, &known.routine), property);
+  Verdict verdict = script.evaluate(property, view, &read, &known.routine);
   if (read.parts != 0 || known.routine.reads_call_number) {
     shared_->reads_more[property] = true;
   } else if ((read.roles & ~roles) != 0) {

@@ -5,6 +5,7 @@
 
 #include "core/base/call_fields.h"
 #include "core/base/hash.h"
+#include "core/run/script_bundle.h"
 #include "core/script/engine/script_verdicts.h"
 #include "core/script/engine/script_views.h"
 
@@ -52,7 +53,7 @@ ScriptSession::ScriptSession(const std::shared_ptr<const Topology>& topology,
     : NarratedSession(parameters.script->rules(), setup, topology->node_count()),
       world_(topology, parameters, setup) {
   open(unjudged());
-  if (setup.code.text->find("recentSteps") != std::string::npos) step_log_.emplace();
+  if (design_code(*setup.code.text).find("recentSteps") != std::string::npos) step_log_.emplace();
 }
 
 bool ScriptSession::step(Trace* trace) {

@@ -40,12 +40,14 @@ class ScriptSession final : public NarratedSession {
       NodeId id, const std::string& earlier_state) const override;
   bool step_with_notes(std::vector<HandlerNote>& notes) override;
 
+  const Script& script() const { return *world_.params().script; }
+  Verdict judge_now(std::size_t property) const { return script().judge(property, view()); }
+
  private:
   ScriptSession(const std::shared_ptr<const Topology>& topology, const Parameters& parameters,
                 const Setup& setup);
   ScriptSession(const ScriptSession&) = default;
 
-  const Script& script() const { return *world_.params().script; }
   RunView view(Looks* looks = nullptr) const {
     return RunView(world_, &world_.params(), own_trace(), looks);
   }

@@ -115,7 +115,7 @@ bool is_decided_by_pause(const Script& script, std::size_t property, const Momen
       paused.conditions[node] = Condition::paused;
       read.conditions_of = 0;
       const RunView view(paused);
-      const Verdict verdict = script.interpreter().judge(EngineSurroundings(view, &read), property);
+      const Verdict verdict = script.evaluate(property, view, &read);
       if (verdict.holds != nothing_found(script, property).holds || paused.asked_for_more ||
           self(self, fixed_nodes))
         return true;
@@ -176,7 +176,7 @@ Verdict CheckedVerdicts::judge_own(std::size_t property, const Moment& moment) {
   if (const std::lock_guard lock(guard_); finding.first == hash) return finding.second;
   Reading read;
   read.of_model_state = true;
-  Verdict verdict = script_.interpreter().judge(EngineSurroundings(view, &read), property);
+  Verdict verdict = script_.evaluate(property, view, &read);
   if (read.has(Reading::conditions) && verdict.holds == nothing_found(script_, property).holds &&
       is_decided_by_pause(script_, property, moment, read)) {
     moment.asked_for_more = true;

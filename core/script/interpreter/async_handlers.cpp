@@ -6,6 +6,7 @@
 
 #include "core/script/embedded_texts.h"
 #include "core/script/interpreter/calls.h"
+#include "core/script/interpreter/host_functions.h"
 
 namespace netsplit::script {
 namespace {
@@ -31,7 +32,8 @@ Observation::Kind observed_kind(JSValueConst value) {
   return static_cast<Observation::Kind>(JS_VALUE_GET_INT(value));
 }
 
-// Takes the kind, the other node, the call's number and the request's name.
+// Takes the kind, the other node, the call's number, the request's name, and the offset of the call
+// if a project's code has made it.
 JSValue observe_call(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
   Machine& machine = Machine::of(context);
   const PackedValues::Number* peer = PackedValues::number_of(given[1]);
@@ -41,7 +43,8 @@ JSValue observe_call(JSContext* context, JSValueConst, int, JSValueConst* given,
   Observation observed{observed_kind(given[0]), NodeId{static_cast<std::int32_t>(peer->number)}};
   JS_ToInt64(context, &observed.number, given[2]);
   if (observed.kind == Observation::Kind::call_sent) {
-    observed.value = machine.accesses.offset();
+    observed.value = JS_VALUE_GET_TAG(given[4]) == JS_TAG_INT ? JS_VALUE_GET_INT(given[4])
+                                                              : machine.accesses.offset();
     observed.text = machine.text(given[3]);
   }
   machine.handler->observe(observed);
@@ -94,8 +97,9 @@ bool AsyncHandlers::load_runtime(JSValueConst native, JSValueConst prelude) {
   machine_.add_function(native, "microseconds", 1, in_microseconds);
   machine_.add_function(native, "isAsync", 1, is_async);
   machine_.add_function(native, "isClass", 1, is_class);
-  machine_.add_function(native, "observeCall", 4, observe_call);
+  machine_.add_function(native, "observeCall", 5, observe_call);
   machine_.add_function(native, "observeHelper", 2, observe_helper);
+  add_host_functions(machine_);
   prelude_ = machine_.own(JS_DupValue(machine_.context(), prelude));
   std::array given{native, prelude, machine_.context_object.get(), machine_.world_object.get()};
   runtime_ = run_runtime_file(machine_, async_runtime_text(), "async_runtime.js", given);
@@ -119,6 +123,7 @@ bool AsyncHandlers::connect_nodes(JSValueConst exports) {
   machine_.unstated = machine_.field(found.get(), "unstated");
   roles_ = machine_.field(found.get(), "roles");
   machine_.views = machine_.field(found.get(), "views");
+  machine_.part_properties = machine_.field(found.get(), "eventually");
   return true;
 }
 

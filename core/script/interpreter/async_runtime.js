@@ -181,7 +181,7 @@
     const number = prelude.send_request(ctx, to, message, request, "_#call");
     const slot = free_slot(to);
     const ticket = { "_#call": number, "_#callee": to, "_#slot": slot, to, request: message };
-    native.observeCall(observed.sent, to, number, message);
+    native.observeCall(observed.sent, to, number, message, /** @type {Fields} */ (request)["_#at"]);
     ctx.after(timeout, "timeout", timeout_fields(ticket));
     if (stated === undefined) native.observeCall(observed.default_timeout, to, number);
     return wait_for({ ticket }, true);

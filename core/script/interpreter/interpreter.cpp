@@ -89,6 +89,11 @@ std::optional<Phrase> translatable_witness(Machine& machine, JSValueConst witnes
         phrase("The action {} was performed twice for {}.", {value(0), value(1)}),
         phrase("The action {} was never performed for {}.", {value(0), value(1)}),
         phrase("{} is {}, but {} is {}.", {value(0), value(1), value(2), value(3)}),
+        phrase("{} is {}, but would be {} if each request ran once.",
+               {value(0), value(1), value(2)}),
+        phrase("{} has {}, which it would not have if each request ran once.",
+               {value(0), value(1)}),
+        phrase("{} lacks {}, which it would have if each request ran once.", {value(0), value(1)}),
         phrase("{} is negative: {}.", {value(0), value(1)})}) {
     if (candidate.english() == why) return candidate;
   }
@@ -144,7 +149,11 @@ std::string with_line(const Fault& fault) {
   return fault.in_file + ": " + fault.text + place + " of the bundle)";
 }
 
-Verdict faulty_at(const Fault& fault) { return faulty(with_line(fault), fault.line, fault.column); }
+Verdict faulty_at(const Fault& fault) {
+  Verdict verdict = faulty(with_line(fault), fault.line, fault.column);
+  verdict.error.is_refusal = fault.is_refusal;
+  return verdict;
+}
 
 // `measure` is a number, or {value, why}. Nothing with an exception when it is neither.
 std::optional<Verdict> within_budget(Machine& machine, JSValueConst measure, JSValueConst limit) {
@@ -184,7 +193,8 @@ Owned call_property(Machine& machine, JSValueConst property) {
 }  // namespace
 
 Interpreter::OrFault Interpreter::read(std::string_view source) {
-  if (source.size() > code_bytes_max) return Fault{1, 1, "a script must be at most 1 MiB long"};
+  if (design_code(source).size() > code_bytes_max)
+    return Fault{1, 1, "a script must be at most 1 MiB long"};
   if (const std::size_t zero = source.find('\0'); zero != std::string_view::npos)
     return SourceText(std::string(source.substr(0, zero)))
         .fault_at(zero, "this is not a text file: it contains a NUL byte");
@@ -277,7 +287,7 @@ std::optional<Fault> QuickjsInterpreter::handle(Surroundings&& around, Node& nod
   if (async != nullptr) async->finish();
   if (!done) {
     Fault fault = machine.fault(function);
-    if (fault.line == 0 && async != nullptr) fault.line = async->blamed_line();
+    if (fault.line == 0 && async != nullptr && !fault.is_refusal) fault.line = async->blamed_line();
     return fault;
   }
   node.content.bytes = std::move(state);

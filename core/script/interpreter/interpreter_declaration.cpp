@@ -39,8 +39,9 @@ class Reader {
                                      {"finally", PropertyKind::finally},
                                      {"eventually", PropertyKind::finally},
                                      {"sometimes", PropertyKind::sometimes}}) {
-      if (auto fault = read_properties(name, kind)) return fault;
+      if (auto fault = read_properties(machine_.field(exports_, name), kind)) return fault;
     }
+    if (auto fault = read_properties(machine_.part_properties, PropertyKind::finally)) return fault;
     if (auto fault = read_budgets()) return fault;
     if (auto fault = read_meters("meters", false)) return fault;
     if (auto fault = read_meters("stopwatches", true)) return fault;
@@ -185,8 +186,7 @@ class Reader {
 
   // --- Properties and meters --------------------------------------------------------------------
 
-  std::optional<Fault> read_properties(const char* kind_name, PropertyKind kind) {
-    const Owned all = machine_.field(exports_, kind_name);
+  std::optional<Fault> read_properties(const Owned& all, PropertyKind kind) {
     for (auto& [name, function] : entries_of(machine_, all.get())) {
       if (JS_IsObject(function.get()) && quickjs_kind(function.get()) == QUICKJS_OBJECT) {
         function = machine_.field(function.get(), "holds");

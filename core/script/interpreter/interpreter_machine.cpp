@@ -14,6 +14,7 @@
 #include "core/script/interpreter/design_reader.h"
 #include "core/script/interpreter/foreign_code.h"
 #include "core/script/interpreter/modules.h"
+#include "core/script/interpreter/process.h"
 
 namespace netsplit::script {
 namespace {
@@ -61,7 +62,8 @@ Engine::~Engine() {
   JS_FreeRuntime(runtime);
 }
 
-Machine::Machine(std::string_view source) : source_(std::string(SourceWithDefaults(source).code)) {
+Machine::Machine(std::string_view source)
+    : source_(std::string(design_code(SourceWithDefaults(source).code))) {
   JS_SetContextOpaque(context_, this);
   JS_SetMemoryLimit(engine_.runtime, memory_max);
   JS_SetMaxStackSize(engine_.runtime, stack_max);
@@ -71,8 +73,10 @@ Machine::Machine(std::string_view source) : source_(std::string(SourceWithDefaul
   changed_defaults = given.defaults;
   const Result<std::int64_t> date_ms = parse_integer(given.start_date, 0, start_date_max_ms);
   start_date_ms = date_ms ? date_ms.value() : usual_start_date_ms;
-  has_node_semantics = netsplit::has_node_semantics(source_.text());
-  properties_see_insertion_order = source_.text().ends_with(node_properties_line);
+  has_node_semantics = netsplit::has_node_semantics(given.code);
+  properties_see_insertion_order = given.code.ends_with(node_properties_line);
+  project = project_line(source, "project");
+  if (!project.empty()) process = Process::of(project_line(source, "process"));
   if (has_node_semantics) values_.keep_everything();
   if (source_.has_import()) names_.add_all(SourceText(part_fields));
   names_.add_all(source_);
@@ -275,6 +279,8 @@ Fault Machine::fault(JSValueConst blamed) {
   std::string word;
   if (JS_IsError(context_, thrown.get()) != 0) {
     fault.text = text(field(thrown.get(), "message").get());
+    if (field(thrown.get(), refusal_field).exists())
+      return {.text = one_line(std::move(fault.text)), .is_refusal = true};
     // Where memory runs out depends on the build.
     if (fault.text != "out of memory") find_place(text(field(thrown.get(), "stack").get()), fault);
     const Owned said = field(thrown.get(), "word");

@@ -32,9 +32,12 @@ namespace netsplit::script {
 
 class AsyncHandlers;
 class HandlerCalls;
+class Process;
 
 // The name that the script has in stack traces.
 inline constexpr const char* script_file_name = "protocol.js";
+// An error with this field means that Netsplit cannot test the code.
+inline constexpr const char* refusal_field = "isRefusal";
 
 struct Role {
   std::string name;
@@ -165,6 +168,7 @@ class Machine {
   std::vector<std::size_t> predicates;       // the properties written as { holds }
   std::vector<Owned> limits;                 // of budgets: a number or a function
   std::vector<Owned> meters;
+  Owned part_properties;  // the liveness properties that parts bring
   Owned views;
   Owned describe;
   Owned describe_answer;
@@ -196,6 +200,9 @@ class Machine {
   Accesses accesses{*this};
   Owned unstated;                // see DesignInfo
   std::string changed_defaults;  // see core/run/changed_defaults.h
+  std::string project;           // JSON; see core/run/script_bundle.h
+  std::shared_ptr<Process> process;
+  std::unordered_map<std::string, std::string> remembered;  // by netsplitHost.remembered
   std::int64_t start_date_ms = 0;
   bool has_node_semantics = false;  // see core/run/node_semantics.h
   bool properties_see_insertion_order = false;

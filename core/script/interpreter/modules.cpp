@@ -26,6 +26,8 @@ char* module_name(JSContext* context, const char* importer, const char* specifie
   const Machine& machine = Machine::of(context);
   if (name == "netsplit/parts")
     return js_strdup(context, (std::string(parts_folder) + "index.js").c_str());
+  if (name == "netsplit/app" && machine.process != nullptr)
+    return js_strdup(context, (std::string(parts_folder) + "app/index.js").c_str());
   if (!from.ends_with(script_file_name)) return js_strdup(context, import_path(from, name).c_str());
   if (name == entry_module) return js_strdup(context, script_file_name);
   const std::string quoted = "\"" + std::string(name) + "\"";
@@ -34,6 +36,10 @@ char* module_name(JSContext* context, const char* importer, const char* specifie
         context,
         "cannot import " + quoted +
             ": use the globals crypto.randomUUID() and setTimeout(), or await ctx.sleep(\"1s\")");
+    return nullptr;
+  }
+  if (name == "netsplit/app") {
+    throw_text(context, "cannot import " + quoted + " here: run \"netsplit verify\" on this file");
     return nullptr;
   }
   if (!is_relative_import(name)) {

@@ -167,12 +167,29 @@
     return [...are_default ? ["script"] : [], ...scenario?.faultModel?.unstated ?? []];
   };
 
+  // In a reference run, nothing irregular happens. parts/outcomes.js explains the variants.
+  /** @param {typeof netsplitHost.referenceRun} variant */
+  const make_reference_run = (variant) => {
+    netsplitHost.referenceRun = variant;
+    const shift_us = variant === "late" ? native.microseconds("12h") : 0;
+    const { clock, wallClock } = ctx;
+    const methods = {
+      chance: () => false, choose: () => 0,
+      clock: () => clock() + shift_us, wallClock: () => wallClock() + shift_us,
+    };
+    for (const [name, value] of Object.entries(methods)) Object.defineProperty(ctx, name, { value });
+  };
+
   // An option that the design states keeps its value.
   /** @type {(parts: Group[], changes: Record<string, any>) => void} */
   const change_defaults = (parts, changes) => {
     for (const [key, value] of Object.entries(changes)) {
       if (key === "timeout") {
         runtime.network.default_timeout = native.microseconds(value);
+        continue;
+      }
+      if (key === "referenceRun") {
+        make_reference_run(value);
         continue;
       }
       const option = key.slice(key.lastIndexOf(".") + 1);
@@ -236,6 +253,7 @@
       return [...owned.flatMap(({ own }) => own), { cards }];
     };
     const unstated = unstated_in(exports.scenario);
-    return { roles, unstated, views: viewed.length > 0 ? views : undefined };
+    const eventually = Object.assign({}, ...parts.map(({ role }) => role.builtInProperties));
+    return { roles, unstated, eventually, views: viewed.length > 0 ? views : undefined };
   };
 })

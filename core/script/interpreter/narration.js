@@ -118,7 +118,8 @@
     const kind = call > 0 ? kinds.request : kinds.one_way;
     // A user's own part cannot declare its reads, so the names of the built-in ones count.
     const reads = role.reductions?.reads ?? ["Get", "Select"];
-    return [kind, call, arguments_of(role, name, fields), transaction, reads.includes(name)];
+    const [callee, written] = fields["_#as"] ?? [undefined, arguments_of(role, name, fields)];
+    return [kind, call, written, transaction, reads.includes(name), callee];
   };
 
   return { part_changes, message };

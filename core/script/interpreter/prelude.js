@@ -23,7 +23,8 @@
  * @property {(time: Duration) => number} microseconds  these five only in a script with async
  * @property {(value: unknown) => boolean} isAsync
  * @property {(value: unknown) => boolean} isClass
- * @property {(kind: number, peer: unknown, call: number, request?: string) => void} observeCall
+ * @property {(kind: number, peer: unknown, call: number, request?: string, offset?: number) => void}
+ *   observeCall
  * @property {(kind: number, selector: string) => void} observeHelper
  */
 /**
@@ -348,7 +349,8 @@
   const unique_id = (ctx) => {
     const frame = native.frame();
     frame["_#ids"] = (frame["_#ids"] ?? 0) + 1;
-    return `${ctx.self.name}-${frame["_#ids"]}`;
+    const offset = typeof netsplitHost === "object" && netsplitHost.referenceRun === "other" ? 1000 : 0;
+    return `${ctx.self.name}-${frame["_#ids"] + offset}`;
   };
 
   const is_record = native.isRecord;

@@ -1,6 +1,7 @@
 #include "core/script/interpreter/quickjs_inside.h"
 
 #include <math.h>
+#include <time.h>
 #ifdef __EMSCRIPTEN__
 #include <malloc.h>
 #endif
@@ -51,6 +52,11 @@ static void watch_built_in(JSContext* ctx, const JSObject* function, JSValueCons
 
 #define CONFIG_STACK_CHECK /* also in wasm */
 #define pow power
+/* Dates are in UTC on every machine. */
+#undef localtime
+#undef localtime_r
+#define localtime gmtime
+#define localtime_r gmtime_r
 #include "quickjs_patched.c" /* quickjs.c with quickjs.patch applied */
 #undef pow
 

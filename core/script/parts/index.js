@@ -3,6 +3,7 @@
 export { Part, requester } from "./part.js";
 export { checked } from "./arguments.js";
 export { Api, Email, Payments } from "./api.js";
+export { asIfOnce } from "./as_if_once.js";
 export { Cache } from "./cache.js";
 export { Client } from "./client.js";
 export { Database } from "./database.js";

@@ -1,6 +1,8 @@
 // The clauses of a statement: conditions, ordering and changes. As in SQL, a missing value is null,
 // and neither a comparison nor an addition with null has a result.
 
+import { truth_of } from "./expression.js";
+
 /** @typedef {Record<string, any>} Conditions  a constant or a condition for each column */
 /** @typedef {{ table: string, where: Conditions } & SelectOptions} Query */
 
@@ -65,9 +67,10 @@ export const conditions_of = (where) => {
   return where;
 };
 
+// A statement of app/sql_database.js has an expression instead of conditions.
 /** @type {(row: TableRow | null, where: Conditions) => boolean} */
 export const matches = (row, where) =>
-  row !== null && Object.entries(where).every(([column, wanted]) => {
+  Array.isArray(where) ? row !== null && truth_of(where, row) === true : row !== null && Object.entries(where).every(([column, wanted]) => {
     const value = row[column] ?? null;
     if (value === null) return wanted === null;
     if (!is_object(wanted)) return comparisons.in(value, candidates(value, wanted));
@@ -85,7 +88,7 @@ export const sort_keys = (orderBy = []) => [orderBy].flat().map((text) => {
 
 // PostgreSQL sorts null after every value.
 /** @type {(a: any, b: any) => number} */
-const compare = (a = null, b = null) => {
+export const compare = (a = null, b = null) => {
   if (a === null || b === null) return Number(a === null) - Number(b === null);
   return Number(a > b) - Number(a < b);
 };

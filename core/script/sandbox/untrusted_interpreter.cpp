@@ -147,6 +147,9 @@ class Screen final : public Surroundings {
   std::vector<MessageInFlight> messages() override {
     return judges() ? engine_.messages() : std::vector<MessageInFlight>();
   }
+  std::optional<std::string> reference_outcome(const std::string& key) override {
+    return judges() ? engine_.reference_outcome(key) : std::nullopt;
+  }
   std::optional<std::vector<RecentStep>> recent_steps() override { return engine_.recent_steps(); }
 
  private:

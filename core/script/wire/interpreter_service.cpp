@@ -63,6 +63,9 @@ class RemoteSurroundings final : public Surroundings {
 
   const Node& state(NodeId id) override { return state_ = ask<&S::state>(id); }
   Condition condition(NodeId id) override { return ask<&S::condition>(id); }
+  std::optional<std::string> reference_outcome(const std::string& key) override {
+    return ask<&S::reference_outcome>(key);
+  }
   bool is_model_state() override { return ask<&S::is_model_state>(); }
   Time now_us() override { return ask<&S::now_us>(); }
   std::vector<OperationRecord> history() override { return ask<&S::history>(); }

@@ -46,7 +46,7 @@ auto members(Value& v) {
     return std::tie(v.holds, v.why, v.nodes, v.events, v.measured, v.decided, v.why_source,
                     v.error);
   } else if constexpr (std::is_same_v<T, ScriptError>) {
-    return std::tie(v.kind, v.line, v.column);
+    return std::tie(v.kind, v.line, v.column, v.is_refusal);
   } else if constexpr (std::is_same_v<T, Fact>) {
     return std::tie(v.name, v.key, v.value, v.node);
   } else if constexpr (std::is_same_v<T, EstablishedFact>) {
@@ -168,6 +168,6 @@ using Callbacks =
             &S::wall_clock, &S::invoke, &S::complete, &S::took_effect, &S::establish, &S::state,
             &S::condition, &S::now_us, &S::history, &S::facts, &S::contradiction, &S::messages,
             &S::recent_steps, &S::warn, &S::print, &S::sync, &S::is_model_state, &S::refute_warning,
-            &S::observe>;
+            &S::observe, &S::reference_outcome>;
 
 }  // namespace netsplit::script::wire

@@ -45,6 +45,9 @@ void ScriptCoverage::add(NodeId node, const Observation& observation) {
     case Observed::simplification_used:
       simplifications.emplace(observation.text, node);
       break;
+    case Observed::remark:
+      remarks.emplace(static_cast<Remark>(observation.number), observation.text);
+      break;
     case Observed::call_site_reached:
       other_calls.insert(observation.value);
       break;
@@ -99,6 +102,7 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
   insert_all(wall_clock_readers, other.wall_clock_readers);
   insert_all(successful_clients, other.successful_clients);
   insert_all(simplifications, other.simplifications);
+  insert_all(remarks, other.remarks);
 }
 
 void CheckProbe::observe(NodeId node, const Observation& observation) {

@@ -52,6 +52,7 @@ struct ScriptCoverage {
   std::set<NodeId> successful_clients;
   // The simplifications that a run has relied on, each with the node at which it did.
   std::set<std::pair<std::string, NodeId>> simplifications;
+  std::set<std::pair<Remark, std::string>> remarks;
 
   // Records what one observation shows by itself. The outcomes of calls need a RunProbe.
   void add(NodeId node, const Observation& observation);

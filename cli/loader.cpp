@@ -1,0 +1,103 @@
+#include "cli/loader.h"
+
+#include <cstdlib>
+#include <filesystem>
+#include <random>
+#include <system_error>
+
+#include "cli/common.h"
+#include "core/base/escape.h"
+#include "core/base/hash.h"
+#include "core/base/platform/files.h"
+#include "core/base/platform/platform.h"
+#include "core/run/script_bundle.h"
+#include "core/run/script_tokens.h"
+#include "core/scenario/json_reader.h"
+#include "core/scenario/scenario.h"
+
+namespace netsplit::cli {
+namespace {
+
+// A new folder that only this user can enter. It is removed with this object.
+class LoaderFolder {
+ public:
+  LoaderFolder() {
+    namespace fs = std::filesystem;
+    std::random_device random;
+    std::error_code error;
+    const fs::path path = fs::temp_directory_path(error) /
+                          ("netsplit-" + format_hash(std::uint64_t{random()} << 32 | random()));
+    if (error || !fs::create_directory(path, error)) return;
+    path_ = path;
+    fs::permissions(path, fs::perms::owner_all, error);
+    fs::create_directory(path / "runtime", error);
+  }
+  ~LoaderFolder() {
+    std::error_code ignored;
+    if (exists()) std::filesystem::remove_all(path_, ignored);
+  }
+  LoaderFolder(const LoaderFolder&) = delete;
+  LoaderFolder& operator=(const LoaderFolder&) = delete;
+
+  bool exists() const { return !path_.empty(); }
+  std::string file(std::string_view name) const { return (path_ / name).string(); }
+  std::string quoted(std::string_view name) const {
+    const bool is_windows = std::filesystem::path::preferred_separator == '\\';
+    return is_windows ? "\"" + file(name) + "\"" : shell_quoted(file(name));
+  }
+
+ private:
+  std::filesystem::path path_;
+};
+
+// The user's paths go into a file, so that no shell ever sees them.
+Result<std::string> run_loader(Json request) {
+  const LoaderFolder folder;
+  if (!folder.exists()) return Error{"no temporary folder can be created; check TMPDIR"};
+  request["settings"] = platform::settings_folder();
+  const std::string request_text = compact_json(request);
+  std::vector<LoaderFile> files = loader_files();
+  files.push_back({"request.json", request_text});
+  for (const auto& [path, text] : files) {
+    if (const Status written = platform::write_file(folder.file(path), text); !written)
+      return written.failure();
+  }
+  const std::string command = "node " + folder.quoted("main.mjs") + " 2>" + folder.quoted("log");
+  const int status = std::system(command.c_str());  // NOLINT(cert-env33-c): also works under Node
+  if (status == 0) return platform::read_file(folder.file("output"));
+  if (const Result<std::string> error = platform::read_file(folder.file("error")))
+    return Error{error.value()};
+  return Error{request["file"].get<std::string>() +
+               ": TypeScript and projects need Node.js 18 or newer, but \"node\" did not run; "
+               "install it, for example with: sudo apt install nodejs npm"};
+}
+
+bool imports_app(std::string_view text) {
+  if (has_project(text) || text.find("netsplit/app") == text.npos) return false;
+  const SourceTokens tokens(text);
+  for (TokenIndex i = 0; i < tokens.size(); ++i) {
+    if (tokens.is_string(i) && tokens[i].text == "netsplit/app" && tokens.is(i - 1, {"from"}))
+      return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+bool is_typescript(std::string_view path) {
+  return path.ends_with(".ts") || path.ends_with(".mts");
+}
+
+Result<std::string> read_design_file(const std::string& path) {
+  Result<std::string> text = read_input(path, project_bytes_max);
+  if (!text || path == "-" || !(is_typescript(path) || imports_app(text.value()))) return text;
+  // A file without types needs no tools, whatever its name.
+  if (!imports_app(text.value()) && parse_scenario(text.value(), path)) return text;
+  return run_loader({{"command", "load"}, {"file", path}});
+}
+
+Result<std::string> test_file_for(const std::string& path, const std::string& route) {
+  return run_loader({{"command", "new"}, {"file", path}, {"route", route}});
+}
+
+}  // namespace netsplit::cli

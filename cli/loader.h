@@ -1,0 +1,28 @@
+// Starts the loader in cli/loader, a Node.js program that turns TypeScript and whole projects into
+// one script (core/run/script_bundle.h). The command line contains the loader's files.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/result.h"
+
+namespace netsplit::cli {
+
+struct LoaderFile {
+  std::string_view path;
+  std::string_view text;
+};
+std::vector<LoaderFile> loader_files();
+
+bool is_typescript(std::string_view path);
+
+// Reads a file like read_input, but passes it through the loader if it is TypeScript or imports
+// "netsplit/app". Errors: a tool is missing, or the file or its project is invalid.
+Result<std::string> read_design_file(const std::string& path);
+
+// The text of a new test file at `path` for the handler in the file `route`.
+Result<std::string> test_file_for(const std::string& path, const std::string& route);
+
+}  // namespace netsplit::cli

@@ -1,0 +1,50 @@
+// Reads the user's files, and reports what is wrong in them.
+
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+
+export class InputError extends Error {}
+
+/** @param {string} path */
+export const is_file = (path) => existsSync(path) && statSync(path).isFile();
+
+/** @type {(folder: string, path: string) => string} */
+export const relative_path = (folder, path) => relative(folder, path).split(sep).join('/');
+
+/**
+ * The text keeps its lines and columns, but has no control characters, and no line that would read
+ * as a marker of core/run/script_bundle.h.
+ * @param {string} path
+ */
+export const read_source = (path) => readFileSync(path, 'utf8').replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
+  .replace(/[^\n\t\P{Cc}]/gu, ' ').replace(/^\/\/# /gm, '//  ');
+
+/** @param {string} file */
+export function project_root(file) {
+  for (let folder = dirname(resolve(file)); folder !== dirname(folder); folder = dirname(folder)) {
+    if (is_file(join(folder, 'package.json'))) return folder;
+  }
+  return dirname(resolve(file));
+}
+
+/**
+ * Rethrows the failure of a build as its first error.
+ * @param {any} failure
+ * @param {string} [folder]  against which the error's file is resolved
+ * @returns {never}
+ */
+export function throw_build_error(failure, folder = '') {
+  if (!failure.errors?.length) throw failure;
+  const { location, text } = failure.errors[0];
+  const place = location ? `${relative_path('', resolve(folder, location.file))}:${location.line}: ` : '';
+  const missing = /^Could not resolve (".*")$/.exec(text)?.[1];
+  throw new InputError(place + (missing
+    ? `cannot find the module ${missing}: install the project's packages with "npm install", or list it under replace in the test file`
+    : text));
+}
+
+/** @type {(what: string, given: object, known: string[]) => void} */
+export function check_keys(what, given, known) {
+  const unknown = Object.keys(given).find((key) => !known.includes(key));
+  if (unknown !== undefined) throw new InputError(`${what} has no "${unknown}": expected one of ${known.join(', ')}`);
+}

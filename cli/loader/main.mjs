@@ -1,0 +1,28 @@
+// cli/loader.cpp copies this folder, and runs this file with request.json beside it. The result is the
+// file "output", or else the file "error" with one message.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { design_script } from './design_script.mjs';
+import { InputError } from './input.mjs';
+import { new_test_file } from './new_test.mjs';
+import { project_script } from './project_script.mjs';
+import { find_tools } from './tools.mjs';
+
+const beside = (/** @type {string} */ name) => new URL(name, import.meta.url);
+
+/** @param {{ command: 'load' | 'new', file: string, route: string, settings: string }} request */
+async function run({ command, file, route, settings }) {
+  if (command === 'new') return new_test_file(find_tools(file, settings, 'all'), file, route);
+  const script = await design_script(find_tools(file, settings, 'esbuild'), file);
+  if (!/\bfrom\s*["']netsplit\/app["']/.test(script)) return script;
+  return project_script(find_tools(file, settings, 'all'), file, script);
+}
+
+const request = JSON.parse(readFileSync(beside('request.json'), 'utf8'));
+try {
+  writeFileSync(beside('output'), await run(request));
+} catch (error) {
+  const message = error instanceof InputError ? error.message : `${request.file}: the loader failed: ${error}`;
+  writeFileSync(beside('error'), message);
+  process.exitCode = 1;
+}

@@ -1,0 +1,132 @@
+// The clock, the random numbers and the timers of a process. The clock starts at the time that comes
+// with a request, and advances by a millisecond with each event, or to the end of a timer.
+
+import { host, next_id, site_of } from './host.js';
+
+/** @typedef {{ run: () => void, delay_ms: number, due_ms: number, repeats: boolean, has_ref: boolean, request: any }} Timer */
+
+function note_input() {
+  if (host.is_preloading && site_of()) host.depends_on_request = true;
+}
+
+// This is Chris Doty-Humphrey's generator sfc32.
+const state = new Int32Array([1, 2, 3, 4]);
+function next_word() {
+  const word = state[0] + state[1] + state[3]++ | 0;
+  state[0] = state[1] ^ state[1] >>> 9;
+  state[1] = state[2] + (state[2] << 3);
+  state[2] = (state[2] << 21 | state[2] >>> 11) + word;
+  return word >>> 0;
+}
+
+/** @param {number} seed */
+export function seed_random(seed) {
+  state[1] ^= seed;
+  for (let round = 0; round < 12; ++round) next_word();
+}
+
+/** @type {<T extends ArrayBufferView>(array: T) => T} */
+export function fill_random(array) {
+  note_input();
+  const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
+  for (let i = 0; i < bytes.length; ++i) bytes[i] = next_word();
+  return array;
+}
+
+Math.random = () => {
+  note_input();
+  return (next_word() * 2 ** 21 + (next_word() >>> 11)) / 2 ** 53;
+};
+
+const NativeDate = Date;
+NativeDate.now = () => {
+  note_input();
+  return host.now_ms;
+};
+globalThis.Date = new Proxy(NativeDate, {
+  construct: (target, given, subclass) => Reflect.construct(target, given.length > 0 ? given : [NativeDate.now()], subclass),
+  apply: () => String(new Date()),
+});
+NativeDate.prototype.constructor = Date;
+
+/** @type {Map<number, Timer>} */
+const timers = new Map();
+/** @type {Set<number>} The timers that the simulator knows. */
+const armed = new Set();
+/** @type {Map<number, () => void>} */
+const immediates = new Map();
+let idle_ticks = 0;
+
+/** @type {(id: number, timer?: Timer) => object} */
+function handle_of(id, timer) {
+  const set_ref = (/** @type {boolean} */ has_ref) => () => {
+    if (timer) timer.has_ref = has_ref;
+    return handle;
+  };
+  const handle = { ref: set_ref(true), unref: set_ref(false), hasRef: () => timer?.has_ref, [Symbol.toPrimitive]: () => id };
+  return handle;
+}
+
+/** @param {boolean} repeats */
+const timer_function = (repeats) => (/** @type {Function} */ callback, delay = 0, /** @type {unknown[]} */ ...values) => {
+  const delay_ms = delay >= 1 && delay < 2 ** 31 ? Math.trunc(delay) : 1;
+  const id = next_id();
+  const timer = { run: () => callback(...values), delay_ms, due_ms: host.now_ms + delay_ms, repeats, has_ref: true, request: host.request };
+  timers.set(id, timer);
+  return handle_of(id, timer);
+};
+const clear = (/** @type {unknown} */ handle) => void (timers.delete(Number(handle)) || immediates.delete(Number(handle)));
+
+Object.assign(globalThis, {
+  setTimeout: timer_function(false), setInterval: timer_function(true), clearTimeout: clear, clearInterval: clear, clearImmediate: clear,
+  setImmediate(/** @type {Function} */ callback, /** @type {unknown[]} */ ...values) {
+    const id = next_id();
+    immediates.set(id, () => callback(...values));
+    return handle_of(id);
+  },
+  queueMicrotask: (/** @type {() => void} */ callback) => void Promise.resolve().then(callback),
+  performance: { now: () => Date.now() - 1_767_225_600_000, timeOrigin: 1_767_225_600_000 },
+});
+
+/** @param {number} id */
+export function fire_timer(id) {
+  const timer = timers.get(id);
+  armed.delete(id);
+  if (!timer) return;
+  host.now_ms = Math.max(host.now_ms, timer.due_ms);
+  host.request = timer.request;
+  timer.due_ms = host.now_ms + timer.delay_ms;
+  if (timer.repeats) idle_ticks += 1;
+  else timers.delete(id);
+  timer.run();
+}
+
+// Returns false if there was none.
+export function run_immediate() {
+  const [first] = immediates;
+  if (first && immediates.delete(first[0])) first[1]();
+  return first !== undefined;
+}
+
+/** @param {unknown} request */
+export const has_timer_of = (request) => [...timers.values()].some((timer) => timer.request === request && timer.has_ref && !timer.repeats);
+
+/**
+ * Tells the simulator which timers to set and to cancel. A run must end, so an idle process stops its
+ * intervals and the timers that would not keep Node.js running.
+ * @param {number} idle_ticks_max  how often its intervals may still fire
+ */
+export function update_timers(idle_ticks_max) {
+  const is_busy = host.active.size + host.calls.size > 0;
+  if (host.active.size > 0) idle_ticks = 0;
+  const is_wanted = (/** @type {Timer | undefined} */ timer) =>
+    timer && (is_busy || (timer.has_ref && !timer.repeats) || idle_ticks < idle_ticks_max);
+  for (const id of armed) {
+    if (!is_wanted(timers.get(id)) && armed.delete(id)) host.commands.push({ cancel: id });
+  }
+  for (const [id, timer] of timers) {
+    if (!is_wanted(timer) || armed.has(id)) continue;
+    armed.add(id);
+    host.commands.push({ timer: id, delay_ms: timer.delay_ms });
+  }
+}

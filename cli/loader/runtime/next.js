@@ -1,0 +1,42 @@
+// The modules of Next.js that a route handler imports.
+
+import './http.js';
+import { host, refuse, unsupported, with_others_unsupported } from './host.js';
+
+// A webhook's request has no cookies.
+const no_cookies = with_others_unsupported('cookies()', { get: () => undefined, has: () => false, getAll: () => [] });
+
+export class NextRequest extends Request {
+  get nextUrl() { return new URL(this.url); }
+  get cookies() { return no_cookies; }
+}
+
+class NextResponse extends Response {
+  get cookies() { return unsupported('NextResponse.cookies'); }
+}
+
+/** @param {string} name */
+const current_request = (name) => host.request ?? refuse(`${name}() outside a request`, 'call it in the handler');
+
+/**
+ * Since version 15, these functions return promises, and before that the values themselves.
+ * @type {(value: any) => unknown}
+ */
+const value_or_promise = (value) => new Proxy(Promise.resolve(value), {
+  get(promise, name) {
+    const owner = name in promise ? promise : value;
+    return typeof owner[name] === 'function' ? owner[name].bind(owner) : owner[name];
+  },
+});
+
+const after = (/** @type {any} */ task) => void current_request('after').after.push(typeof task === 'function' ? task : () => task);
+
+/** @type {Record<string, object>} */
+const modules = {
+  'next/server': { NextRequest, NextResponse, after, unstable_after: after },
+  'next/headers': { headers: () => value_or_promise(current_request('headers').headers), cookies: () => value_or_promise(no_cookies) },
+  'next/cache': { revalidatePath() {}, revalidateTag() {}, unstable_noStore() {} },  // no page is cached here
+};
+
+/** @param {string} name */
+export const next_module = (name) => with_others_unsupported(name, modules[name] ?? {});

@@ -1,0 +1,97 @@
+// "netsplit/app" as the process sees it, and the modules that the test file replaces. Each call of a
+// replacement that returns a promise is an effect in the simulator, and can fail like any other call.
+
+import { call_part, host, shown, site_of, with_others_unsupported } from './host.js';
+
+/** @type {{ options: Record<string, any> }} */
+export const test = { options: {} };
+
+/** @param {Record<string, any>} options */
+export function webhook(options) {
+  test.options = options;
+  return {};
+}
+
+/** @type {WeakMap<object, unknown>} */
+const stub_results = new WeakMap();
+
+/** @param {unknown} [result]  of each awaited call */
+export function stub(result = {}) {
+  const marker = () => {};
+  stub_results.set(marker, result);
+  return marker;
+}
+
+/** @param {unknown[]} given */
+function recorded(given) {
+  try {
+    return JSON.stringify(given, (key, value) => typeof value === 'bigint' ? String(value) : value).slice(1, -1);
+  } catch {
+    return shown(given).slice(1, -1);  // the arguments have a cycle
+  }
+}
+
+/** @type {(action: string, given: any[], site?: import('./host.js').Site) => Promise<void>} */
+async function perform(action, given, site) {
+  const key = given.map((one) => one?.idempotencyKey).find((one) => typeof one === 'string');
+  if (host.request) host.request.report.effects = true;
+  const { failure } = await call_part({ to: 'services', message: 'Perform', fields: { action, id: recorded(given), idempotencyKey: key } },
+    site, shown(given).slice(1, -1));
+  if (failure) throw new Error(`${action} failed: ${failure}`);
+}
+
+const promise_methods = ['then', 'catch', 'finally'];
+
+/**
+ * A stub has every member. The result of a call is another stub, as in createClient().send(). The call
+ * is an effect unless the code reads a member of its result at once.
+ * @type {(name: string, result: unknown) => any}
+ */
+const stubbed = (name, result) => new Proxy(function () {}, {
+  get: (target, key) => typeof key === 'symbol' || key === 'prototype' || ['then', '__esModule', 'toJSON'].includes(key)
+    ? Reflect.get(target, key) : stubbed(`${name}.${key}`, result),
+  getPrototypeOf: () => stubbed(name, result),  // esbuild looks for named imports there
+  construct: () => stubbed(name, result),
+  apply(target, self, given) {
+    const site = site_of(name.split('.').at(-1));
+    let is_factory = /\.create(Client|Transport)$|\.(init|set[A-Z]\w*)$/.test(name);
+    const done = Promise.resolve().then(() => is_factory ? stubbed(name, result) : perform(name, given, site).then(() => result));
+    return new Proxy(done, {
+      get(promise, key) {
+        if (typeof key === 'symbol' || key === 'constructor') return Reflect.get(promise, key);
+        if (promise_methods.includes(key)) return Reflect.get(promise, key).bind(promise);
+        is_factory = true;
+        return stubbed(`${name}.${key}`, result);
+      },
+    });
+  },
+});
+
+/** @type {(name: string, value: any, owner?: object) => any} */
+function observed(name, value, owner) {
+  if (stub_results.has(value)) return stubbed(name, stub_results.get(value));
+  const is_data = typeof value !== 'object' || value === null || Array.isArray(value) || value instanceof Date;
+  if (is_data && typeof value !== 'function') return value;
+  return new Proxy(value, {
+    get(target, key) {
+      const is_fixed = Reflect.getOwnPropertyDescriptor(target, key)?.configurable === false;
+      return typeof key === 'symbol' || is_fixed ? target[key] : observed(`${name}.${key}`, target[key], target);
+    },
+    construct: (target, given) => observed(name, new target(...given)),
+    apply(target, self, given) {
+      const site = site_of(name.split('.').at(-1));
+      const result = target.apply(owner, given);
+      return result instanceof Promise ? Promise.all([result, perform(name, given, site)]).then(([first]) => first) : observed(name, result);
+    },
+  });
+}
+
+/** @param {string} specifier */
+export function replacement(specifier) {
+  const given = test.options.replace[specifier];
+  const name = specifier.replace(/^(\.{1,2}|[@~])\/|\.[jt]s$/g, '');
+  if (typeof given === 'function') return observed(name, given);
+  const members = Object.fromEntries(Object.entries(given ?? {}).map(([key, value]) => [key, observed(`${name}.${key}`, value, given)]));
+  if ('default' in members) Object.defineProperty(members, '__esModule', { value: true });
+  return with_others_unsupported(name, members, `add that export to the replacement of "${specifier}"`);
+}

@@ -1,0 +1,67 @@
+// The property "as if each request ran once" for a design with clients.
+import { compare_with_references, ignored_with, remarks } from "./outcomes.js";
+
+/** @typedef {import("./outcomes.js").Outcome} Outcome */
+/** @typedef {{ request: number[], is_confirmed: boolean }} ClientCall */
+
+const calls_max = 5;
+
+/** @type {(world: World) => [string, any][]} */
+const named_nodes = (world) => Object.values(world.parts).flat().map((node) => [node.name, node]);
+
+// The rows of the databases, the effects of the providers, and the results of the confirmed calls.
+/** @type {(world: World) => Outcome} */
+const outcome_of = (world) => {
+  /** @type {Outcome} */
+  const places = {};
+  for (const [name, node] of named_nodes(world)) {
+    if ("storedRows" in node && "Commit" in node) {
+      for (const table of node.disk.tables.keys()) places[`${name}.${table}`] = node.storedRows(table);
+    } else if ("effects" in node && "Perform" in node) {
+      for (const { action, ...effect } of node.effects) (places[`${name}.${action}()`] ??= []).push(effect);
+    } else if ("confirmed" in node && "submit" in node) {
+      places[`${name}.results`] = node.confirmed.map((/** @type {number} */ id) => {
+        const result = node.results[id] ?? null;
+        return { ...typeof result === "object" && !Array.isArray(result) ? result : { result }, call: id };
+      });
+    }
+  }
+  return places;
+};
+
+/** @type {(world: World) => ClientCall[]} */
+const calls_of = (world) => named_nodes(world).flatMap(([, node]) =>
+  !("confirmed" in node && "submit" in node) ? []
+    : [...new Set([...node.confirmed, ...node.refused, ...node.unknown])].sort((a, b) => a - b)
+      .map((value) => ({ request: [node.id, value], is_confirmed: node.confirmed.includes(value) })));
+
+// Every order of the calls, with each unconfirmed call either made or left out.
+/** @type {(calls: ClientCall[]) => number[][][]} */
+const orders_of = (calls) => [
+  ...calls.flatMap((first) =>
+    orders_of(calls.filter((call) => call !== first)).map((rest) => [first.request, ...rest])),
+  ...calls.some((call) => call.is_confirmed) ? [] : [[]],
+];
+
+/** @type {typeof import("netsplit/parts").asIfOnce} */
+export const asIfOnce = (options) => {
+  const { ignore = [] } = checkedOptions("asIfOnce", options, ["ignore"]);
+  const ignored = ignored_with(ignore);
+  const subject = "the list of rows and effects";
+  noteSelector(subject);
+  return (world) => {
+    const places = outcome_of(world);
+    if (netsplitHost.referenceRun) return JSON.stringify({ places });
+    const calls = calls_of(world);
+    if (calls.length > calls_max)
+      throw new TypeError(`asIfOnce tries every order of the calls, so it allows at most ${calls_max} calls`);
+    const is_result = (/** @type {string} */ place) => place.endsWith(".results");
+    noteSelector(subject, Object.entries(places).some(([place, list]) => !is_result(place) && list.length > 0));
+    const { major, minor } = JSON.parse(netsplitHost.remembered(JSON.stringify([ignore, calls, places]), () => {
+      const found = compare_with_references(JSON.parse(JSON.stringify(places)), orders_of(calls), ignored);
+      return JSON.stringify(found);
+    }));
+    for (const place of minor) netsplitHost.remark(remarks.minor, place);
+    return major[0];
+  };
+};

@@ -1,0 +1,204 @@
+// Compares the outcome of a run with that of a reference run, which makes the same requests one at a
+// time and without faults. An outcome has a list of records for each place: a table, or an effect
+// such as "email.send()".
+//
+// Generated values differ between any two runs, so each reference run is made in three variants.
+// "early" is the run itself. "other" has other ids and random numbers: a value that changes with
+// them may be anything, and if it is a row's id, it must still lead to such a row. In "late", the
+// clocks are 12 hours ahead: a time that moves with them may differ by that much.
+import { shown } from "./part.js";
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {Record<string, Fields[]>} Outcome */
+/** @typedef {{ values: Fields, other?: Fields, late?: Fields }} Expected  a record in each variant */
+/** @typedef {Record<string, Expected[]>} Reference */
+/** @typedef {{ place: string, harm: number, why: string, values: string[] }} Difference */
+/** @typedef {(place: string, column?: string) => boolean} Filter */
+
+// These are the numbers of Remark in core/search/threads/probe.h.
+export const remarks = { minor: 0, no_effect: 1, fresh_process: 2, long_lived_process: 3 };
+
+const clock_shifts = [12 * 3600, 12 * 3600e3, 12 * 3600e6];
+const minor_effects = /mail|notif|sms|slack|discord|twilio|resend|sendgrid|postmark|analytics|posthog|sentry|logger/i;
+const reading_effects = /\.(get|list|find|retrieve|read|auth|current|is|has|verify)([A-Z]\w*)?\(\)$/;
+const minor_tables = /(\b|_)[lL]ogs?$|[a-z]Logs?$/;
+const bookkeeping_tables = /(audit(_?trail|_?events?)?|notifications?|(webhook|stripe|processed)_?(events?|webhooks?))$/i;
+const minor_columns = /^last_?(stripe_?|webhook_?)?event/i;
+
+// A repeated email, an audit row or a column such as lastEventId differs even in correct code.
+/** @type {Filter} */
+export const is_minor = (place, column = "") => place.endsWith("()")
+  ? minor_effects.test(place) || reading_effects.test(place)
+  : minor_tables.test(place) || bookkeeping_tables.test(place) || minor_columns.test(column);
+
+// Any write changes this column, even one that changes nothing else.
+export const is_update_time = (column = "") => /^updated_?at$/i.test(column);
+
+/** @type {(ignore: string[]) => Filter} */
+export const ignored_with = (ignore) => (place, column) => is_update_time(column) ||
+  ignore.some((name) => `${place}.${column ?? ""}.`.replace("()", "").startsWith(`${name.replace("()", "")}.`));
+
+// Asks the engine for a reference run. Each request is the number of a node, and a value.
+/** @type {(variant: string, requests: number[][]) => any} */
+export const reference_run = (variant, requests) => {
+  const text = netsplitHost.referenceOutcome([variant, ...requests.map((one) => one.join(":"))].join(" "));
+  return text.startsWith("{") ? JSON.parse(text) : netsplitHost.refuse(text);
+};
+
+/** @type {(a: Fields, b: Fields) => number} */
+const equal_values = (a, b) => Object.keys(a).filter((name) => equal(a[name], b[name] ?? null)).length;
+
+// Removes the record from the list that is most like the given one, and returns it.
+/** @type {(records: Fields[], record: Fields) => Fields | undefined} */
+const take_most_similar = (records, record) => {
+  const scores = records.map((one) => equal_values(record, one));
+  return records.splice(scores.indexOf(Math.max(...scores)), 1)[0];
+};
+
+/** @type {(requests: number[][]) => Reference} */
+export const reference_for = (requests) => {
+  const [early, other, late] = ["early", "other", "late"].map((variant) =>
+    /** @type {Outcome} */ (reference_run(variant, requests).places));
+  return Object.fromEntries(Object.entries(early).map(([place, records]) => [place,
+    records.map((values) => ({
+      values,
+      other: take_most_similar(other[place] ?? [], values),
+      late: take_most_similar(late[place] ?? [], values),
+    }))]));
+};
+
+/** @type {(value: any, early: any, late: any) => boolean} */
+const is_shifted_time = (value, early, late) => {
+  if (typeof value !== typeof early || typeof late !== typeof early) return false;
+  if (typeof early === "number")
+    return clock_shifts.includes(late - early) && Math.abs(value - early) <= late - early;
+  if (typeof early !== "string" || early === late) return false;
+  if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(early)) return early <= value && value <= late;
+  const without_times = (/** @type {string} */ text) => text.replace(/\d{8,}|\d\d:[\d:.]+/g, "");
+  return [value, late].every((text) => without_times(text) === without_times(early));
+};
+
+/** @type {(expected: Expected, column: string) => boolean} */
+const is_generated = ({ values, other }, column) =>
+  other !== undefined && !equal(values[column] ?? null, other[column] ?? null);
+
+class Comparison {
+  /**
+   * @param {Outcome} outcome
+   * @param {Reference} reference
+   * @param {Filter} skips
+   */
+  constructor(outcome, reference, skips) {
+    this.outcome = outcome;
+    this.reference = reference;
+    this.skips = skips;
+  }
+
+  // Whether a generated value leads to the same kind of row as it does in the reference run.
+  /** @type {(value: unknown, expected: Expected, column: string) => boolean} */
+  hasSameTarget(value, { values, other }, column) {
+    return Object.entries(this.reference).every(([place, records]) => records.every((target) => {
+      if (target.values.id !== values[column] || target.other?.id !== other?.[column]) return true;
+      const found = this.outcome[place]?.find(({ id }) => id === value);
+      return this.skips(place) || (!!found && this.columns(place, found, target, false).length === 0);
+    }));
+  }
+
+  // The columns in which the record is not as expected.
+  /** @type {(place: string, record: Fields, expected: Expected, follows_ids?: boolean) => string[]} */
+  columns(place, record, expected, follows_ids = true) {
+    return Object.keys({ ...record, ...expected.values }).filter((column) => {
+      const [value, early] = [record[column] ?? null, expected.values[column] ?? null];
+      if (this.skips(place, column)) return false;
+      if (!is_generated(expected, column))
+        return !equal(value, early) && !is_shifted_time(value, early, expected.late?.[column]);
+      return value === null || (follows_ids && column !== "id" && !this.hasSameTarget(value, expected, column));
+    });
+  }
+
+  // Returns the records of both sides that a maximum matching leaves over.
+  /** @param {string} place */
+  unmatched(place) {
+    const [records, expected] = [this.outcome[place] ?? [], this.reference[place] ?? []];
+    /** @type {Map<Expected, Fields>} */
+    const partners = new Map();
+    /** @type {(record: Fields, tried: Set<Expected>) => boolean} */
+    const assign = (record, tried) => expected.some((one) => {
+      if (tried.has(one) || this.columns(place, record, one).length > 0) return false;
+      const rival = partners.get(one);
+      tried.add(one);
+      return (!rival || assign(rival, tried)) && partners.set(one, record).size > 0;
+    });
+    const extra = records.filter((record) => !assign(record, new Set()));
+    return { extra, missing: expected.filter((one) => !partners.has(one)) };
+  }
+
+  /** @type {(place: string) => Difference[]} */
+  differences(place) {
+    const { extra, missing } = this.unmatched(place);
+    // A client that got no response has no result, although its call may have taken effect.
+    const found = missing.filter(({ values }) => !place.endsWith(".results") || extra.some(({ call }) => call === values.call)).flatMap((expected) => {
+      const candidates = extra.filter(({ id }) => id === expected.values.id || is_generated(expected, "id"));
+      const record = take_most_similar(candidates, expected.values);
+      if (!record) return lacking(place, expected.values);
+      extra.splice(extra.indexOf(record), 1);
+      const row = this.outcome[place].length > 1 && "id" in record ? `${place}[${quoted(record.id)}]` : place;
+      return this.columns(place, record, expected).map((column) =>
+        changed(`${place}.${column}`, `${row}.${column}`, record[column], expected.values[column]));
+    });
+    return [...found, ...extra.map((record) => surplus(place, record))];
+  }
+}
+
+/** @type {(value: any) => string} */
+const quoted = (value) => {
+  const text = typeof value === "string" ? JSON.stringify(value) : shown(value?.decimal ?? value ?? null);
+  return text.length > 160 ? `${text.slice(0, 160)}…` : text;
+};
+
+// The window translates a witness by its values, if interpreter.cpp has the same sentence.
+/** @type {(place: string, harm: number) => (texts: TemplateStringsArray, ...values: string[]) => Difference} */
+const difference = (place, harm) => (texts, ...values) =>
+  ({ place, harm, why: String.raw(texts, ...values), values });
+
+/** @type {(place: string, name: string, value: any, expected: any) => Difference} */
+const changed = (place, name, value, expected) =>
+  difference(place, typeof (value?.decimal ? 0 : value) === "number" ? 3 : value === null || expected === null ? 0 : 1)`${
+    name} is ${quoted(value)}, but would be ${quoted(expected)} if each request ran once.`;
+/** @type {(place: string, record: Fields) => Difference} */
+const surplus = (place, record) =>
+  difference(place, 2)`${place} has ${quoted(record)}, which it would not have if each request ran once.`;
+/** @type {(place: string, record: Fields) => Difference} */
+const lacking = (place, record) =>
+  difference(place, 2)`${place} lacks ${quoted(record)}, which it would have if each request ran once.`;
+
+// The most harmful difference comes first.
+/** @type {(outcome: Outcome, reference: Reference, skips: Filter) => Difference[]} */
+export const differences = (outcome, reference, skips) => {
+  const comparison = new Comparison(outcome, reference, skips);
+  return Object.keys({ ...reference, ...outcome }).sort().filter((place) => !skips(place))
+    .flatMap((place) => comparison.differences(place)).sort((a, b) => b.harm - a.harm);
+};
+
+// Looks for a reference run without major differences. If there is none, `major` has the differences
+// from the most similar one. Otherwise `minor` names the places of the minor differences.
+/**
+ * @type {(outcome: Outcome, candidates: number[][][], ignored: Filter) =>
+ *   { major: Difference[], minor: string[] }}
+ */
+export const compare_with_references = (outcome, candidates, ignored) => {
+  /** @type {Difference[] | undefined} */
+  let fewest;
+  /** @type {string[] | undefined} */
+  let minor_places;
+  for (const requests of candidates) {
+    const reference = reference_for(requests);
+    const major = differences(outcome, reference, (...at) => ignored(...at) || is_minor(...at));
+    if (!fewest || major.length < fewest.length) fewest = major;
+    if (major.length > 0) continue;
+    const places = differences(outcome, reference, ignored).map(({ place }) => place);
+    if (!minor_places || places.length < minor_places.length) minor_places = places;
+    if (places.length === 0) break;
+  }
+  return { major: fewest ?? [], minor: minor_places ?? [] };
+};

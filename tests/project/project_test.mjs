@@ -1,0 +1,78 @@
+// From `new --for` to a finding, its saved file and its regression test.
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { here, netsplit, read, write, write_handler, write_test } from './harness.mjs';
+
+const route = 'app/api/webhooks/stripe/route.ts';
+
+test('new --for writes a test that finds the bugs, leaks nothing, and keeps a regression test', () => {
+  write('.env', 'STRIPE_SECRET_KEY=file-secret\n');
+  const env = { RESEND_API_KEY: 'shell-secret' };
+  netsplit(0, ['new', 'hook.netsplit.ts', '--for', route], env);
+  assert.ok(read('hook.netsplit.ts').split('\n').length <= 30);
+  assert.ok(netsplit(0, ['run', 'hook.netsplit.ts']).includes(read('trace_hash.txt').trim()), 'the npm package has this hash too');
+  const report = netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100', '--property', 'handles_concurrency', '--out', 'bug.json'], env);
+  assert.match(report, /User\.credits is 10, but would be 5 if each request ran once/);
+  assert.ok(report.includes(`${route}:13: prisma.payment.findFirst({ where: { sessionId: "cs_1" } }) → null`), report);
+  assert.match(report, /Link: none: a share link never contains a project's source/);
+  assert.doesNotMatch(read('bug.json'), /file-secret|shell-secret|schema-password|netsplit shop|netsplit-[0-9a-f]{16}/);
+  assert.match(netsplit(0, ['run', 'bug.json']), /violation reproduced/);
+
+  netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100', '--property', 'handles_concurrency', '--out', 'test.json', '--regression']);
+  netsplit(1, ['run', 'test.json']);
+  write(route, read('app/api/webhooks/fixed/route.ts'));
+  netsplit(0, ['run', 'test.json']);
+});
+
+test('a handler that does nothing is not tested, and the verdict names the lookup', () => {
+  const file = write_handler('const user = await prisma.user.findUnique({ where: { email: "nobody@example.com" } }); if (user) await prisma.user.delete({ where: { id: user.id } });');
+  assert.match(netsplit(3, ['verify', file]),
+    /^Not tested: the handler changes nothing, because prisma\.user\.findUnique\(\{ where: \{ email: "nobody@example.com" \} \}\) in route\.ts:3 found no row/);
+});
+
+test('a mistake in the test file or the project gets one message', () => {
+  for (const [file, message] of [
+    [() => write_test('missing.ts'), /^netsplit: test\.ts: the route "\.\/missing\.ts" is not a file/],
+    [() => write_handler('', { options: 'event: [],' }), /webhook\(\) has no "event": expected one of route, env/],
+    [() => write_handler('prisma;', { options: 'rows: { User: [{ plan: "GOLD" }] },' }), /rows: User\.plan must be one of FREE, PRO/],
+    [() => write_handler('', { options: 'replace: { resent: {} },' }), /replace lists "resent", which the handler does not import/],
+    [() => write_handler('left();', { top: 'import { left } from "left-out";' }), /route\.ts:1: cannot find the module "left-out"/],
+    [() => write_handler('const x = ;'), /route\.ts:3: Unexpected ";"/],
+  ]) {
+    const text = netsplit(2, ['verify', file()]);
+    assert.match(text, message);
+    assert.equal(text.trim().split('\n').length, 1);
+  }
+  assert.match(netsplit(2, ['verify', 'test.ts'], { NETSPLIT_TOOLS: 'tools' }), /install them once with: npm install .*--prefix .*tools" .*esbuild@/);
+  assert.match(netsplit(2, ['verify', 'test.ts'], { PATH: here('oracle') }), /need Node\.js 18 or newer.*apt install nodejs/);
+});
+
+const design = (key) => `import { Client, Database, Payments, asIfOnce, design } from "netsplit/parts";
+import { price } from "./prices";
+interface Order {
+  id: number;
+}
+export class Shop {
+  async Buy(ctx: Context, from: unknown, { id }: Order): Promise<string> {
+    const { db, payments } = ctx.parts;
+    await payments.charge(id, price, { idempotencyKey: ${key} });
+    await db.insert("orders", { id, token: crypto.randomUUID(), at: Date.now() }, { onConflict: "ignore" });
+    return \`paid
+in full\`;
+  }
+}
+export const scenario = design({
+  user: Client.with({ call: ({ shop }, id: number) => shop.Buy({ id }), calls: 2, at: "1s", every: "1s", attempts: 9 }),
+  shop: Shop, db: Database, payments: Payments.with({ errors: false }),
+}, { faultModel: { loss: { maxCount: 2 } } });
+export const eventually = { once: asIfOnce() };`;
+
+test('a design may be TypeScript, and may use asIfOnce', () => {
+  write('prices.ts', 'export const price: number = 50;');
+  write('design.ts', design('ctx.uniqueId()'));
+  const report = netsplit(1, ['verify', 'design.ts', '--runs', '200']);
+  assert.match(report, /payments\.charge\(\) has \{.*amount=50.*\}, which it would not have if each request ran once/);
+  assert.match(report, /design\.ts:9: payments\.charge\(/);
+  write('design.ts', design('`order-${id}`'));
+  assert.match(netsplit(0, ['verify', 'design.ts', '--runs', '500']), /^Done: proved/);
+});
