@@ -14,6 +14,7 @@ import { kind_of, purchase_events } from './stripe_model.mjs';
 const service_packages = new RegExp('^(resend|nodemailer|postmark|mailgun\\.js|twilio|openai|next-auth|posthog-node|pusher|loops|firebase-admin|' +
   '@(sendgrid|clerk|sentry|slack|aws-sdk|react-email|auth0|segment|getbrevo|mailchimp)/[^/]+)(/|$)');
 const event_type = /"((?:checkout\.session|customer(?:\.subscription)?|invoice|payment_intent|charge(?:\.dispute)?|refund|setup_intent|payment_method|account|price|product|transfer|payout)\.[a-z_]+)"/g;
+const amount_names = /credit|amount|quantity|count|token|seat|month|day|point/i;
 // The order in which a customer causes the events. Other types come before the last two.
 const later_events = ['invoice.payment_failed', 'customer.subscription.updated', 'charge.refunded', 'customer.subscription.deleted'];
 // These cannot follow a successful payment of the same object.
@@ -37,13 +38,18 @@ const key = (name) => /^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(na
 
 /** @param {string} code */
 function environment(code) {
-  const names = [...all_of(code, /\benv\d*(?:\.([A-Z][A-Z0-9_]+)\b|\["([A-Z][A-Z0-9_]+)"\])/g), ...names_in(all_of(code, /\{([^{}]*)\} = process\.env\b/g))];
+  const names = [
+    ...all_of(code, /\benv\d*(?:\.([A-Z][A-Z0-9_]+)\b|\["([A-Z][A-Z0-9_]+)"\])/g),
+    ...names_in(all_of(code, /\{([^{}]*)\} = process\.env\b/g)),
+    ...all_of(code, /\b([A-Z][A-Z0-9_]+): [\w.]*\.(?:string|url|email)\(/g),  // the keys of a schema for zod
+  ];
   let prices = 0;
   /** @type {[RegExp, () => string][]} */
   const rules = [
     [/WEBHOOK|SIGNING|ENDPOINT_SECRET/, () => 'whsec_test'], [/PRICE|_PLAN_ID/, () => `price_${++prices}`], [/STRIPE.*KEY/, () => 'sk_test_key'],
     [/^(DATABASE|DIRECT|POSTGRES)\w*_URL/, () => 'postgresql://localhost/test'], [/URL/, () => 'https://example.com'],
     [/EMAIL|FROM/, () => 'shop@example.com'], [/LOG_LEVEL/, () => 'error'], [/PORT$/, () => '1'],
+    [/SECRET/, () => 'a_test_secret_of_32_characters__'],
   ];
   const env = Object.fromEntries([...new Set(names)].filter((name) => !/^(NODE_ENV|CI|VERCEL\w*|NEXT_RUNTIME|SKIP_\w+|DEBUG)$/.test(name))
     .map((name) => [name, rules.find(([pattern]) => pattern.test(name))?.[1]() ?? 'test']));
@@ -61,7 +67,7 @@ function metadata_value(schema, name) {
   if (/user_?id$/i.test(name)) return 'user_1';
   if (/email/i.test(name)) return 'user1@example.com';
   if (/price_?id/i.test(name)) return 'price_1';
-  if (/credit|amount|quantity|count|token|seat|month|day|point/i.test(name)) return '5';
+  if (amount_names.test(name)) return '5';
   const choices = Object.values(schema?.models ?? {}).map(({ fields }) => schema?.enums[fields[name]?.type]).find(Boolean);
   return choices?.[1] ?? choices?.[0] ?? `${name}_1`;
 }
@@ -103,6 +109,20 @@ function event_lines(code, env) {
       ? `// "${type}",  // TODO: add this if a customer can try again after it` : `"${type}",`);
 }
 
+/**
+ * Two purchases can race on one balance. The event is only suggested if it would slow the search, or
+ * if the metadata names something that is paid once.
+ * @type {(events: string[], keys: string[]) => string[]}
+ */
+function with_second_purchase(events, keys) {
+  const first = events.indexOf('"checkout.session.completed",');
+  if (first < 0) return events;
+  const event = '{ type: "checkout.session.completed", object: { id: "cs_2", payment_intent: "pi_2" } },';
+  const is_likely = events.length === 1 && keys.some((name) => amount_names.test(name));
+  const line = is_likely ? `${event}  // a second purchase` : `// ${event}  // TODO: add this if a customer can buy twice`;
+  return [...events.slice(0, first + 1), line, ...events.slice(first + 1)];
+}
+
 /** @type {(packages: Map<string, Set<string>>) => string[]} */
 const replacement_lines = (packages) => [...packages].filter(([name]) => service_packages.test(name)).map(([name, files]) => {
   const from = `\\s*from\\s*["']${name.replace(/[.]/g, '\\.')}["']`;
@@ -130,7 +150,7 @@ export async function new_test_file(tools, file, route) {
   const env = environment(code);
   const keys = [...all_of(code, /\bmetadata\d*(?:\??\.(\w+)|(?:\?\.)?\["(\w+)"\])/g), ...names_in(all_of(code, /\{([^{}]*)\} = [\w$?.(]*\bmetadata\b/g))];
   const metadata = Object.fromEntries(keys.map((name) => [name, metadata_value(schema, name)]));
-  const events = event_lines(code, env);
+  const events = with_second_purchase(event_lines(code, env), keys);
   const kinds = [...all_of(events.join(), event_type).map(kind_of), ...all_of(code, /\.(subscription|customer|product|invoice)s\.retrieve\(/g)];
   /** @type {Record<string, Record<string, unknown>>} */
   const objects = Object.fromEntries(keys.length > 0 ? kinds.map((kind) => [kind, { metadata }]) : []);

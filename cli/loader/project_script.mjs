@@ -13,7 +13,7 @@ import { stripe_history } from './stripe_model.mjs';
 
 const bundle_bytes_max = 8 << 20;
 const option_names = [
-  'route', 'env', 'rows', 'events', 'objects', 'responses', 'replace', 'setup', 'ignore', 'process', 'irregularities',
+  'route', 'env', 'rows', 'events', 'objects', 'responses', 'replace', 'setup', 'ignore', 'strict', 'process', 'irregularities',
   'schema', 'assumePostgres', 'isolation', 'faultModel', 'longestFault',
 ];
 
@@ -43,13 +43,13 @@ function check_options(options, route) {
     if (!condition) throw new InputError(message);
   };
   check_keys('webhook()', options, option_names);
-  const { env = {}, ignore = [], irregularities = 1, process = 'fresh' } = options;
+  const { env = {}, ignore = [], strict = [], irregularities = 1, process = 'fresh' } = options;
   require(is_file(route), `the route ${JSON.stringify(options.route)} is not a file: expected a path from the test file's folder`);
   require(Object.values(env).every((value) => typeof value === 'string'), 'each value in env must be a string');
   require(Object.values(env).some((value) => value.startsWith('whsec_')),
     'env has no signing secret: give the variable that the handler passes to constructEvent a value such as "whsec_test"');
-  require(Array.isArray(ignore) && ignore.every((name) => typeof name === 'string'),
-    'ignore must be a list of names, such as ["AuditLog", "User.syncedAt"]');
+  require([ignore, strict].every((list) => Array.isArray(list) && list.every((name) => typeof name === 'string')),
+    'ignore and strict must be lists of names, such as ["AuditLog", "User.syncedAt"]');
   require(['fresh', 'long-lived'].includes(process), 'process must be "fresh" or "long-lived"');
   require(Number.isInteger(irregularities) && irregularities >= 0, 'irregularities must be a count, such as 2');
 }

@@ -154,7 +154,7 @@ std::vector<CoverageLine> remark_lines(const VerifyReport& report) {
   if (const Phrase places = remarks_phrase(report, Remark::minor_difference, ", "); !places.empty())
     lines.push_back(
         {phrase("Minor"),
-         phrase("a repeated or failed request can change {}; the option ignore hides this",
+         phrase("{}; list a name under strict to make it fail, or under ignore to hide it",
                 {places})});
   return lines;
 }

@@ -106,7 +106,7 @@ struct VerifyReport {
   std::uint64_t states = 0;   // that the model checkers visited
   std::string unsupported;    // why the timed check cannot explore this scenario; may be empty
   bool is_fruitless = false;  // no client operation succeeds in the scenario's own run
-  bool is_refused = false;    // Netsplit cannot test the code, and the properties' obstacle says why
+  bool is_refused = false;  // Netsplit cannot test the code, and the properties' obstacle says why
   bool reached_memory_limit = false;  // a model checker did
   // Why the proofs were withdrawn. After the first time, the checks use no reductions.
   std::vector<Phrase> withdrawals;

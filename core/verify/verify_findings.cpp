@@ -11,6 +11,7 @@
 #include "core/run/design_info.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faulty_property.h"
+#include "core/run/script_bundle.h"
 #include "core/scenario/registry.h"
 #include "core/search/fuzz/shrink_finding.h"
 #include "core/verify/drivers/check_search.h"
@@ -266,7 +267,8 @@ void VerifyFindings::describe_steps(const VerifiedProperty& property,
   const std::unique_ptr<Session> initial = make_session(run).value();
   counterexample.explanation = explain_run(*initial, property.name, explain_);
   const DesignInfo* design = initial->protocol().design;
-  if (design != nullptr && !design->parts.empty())
+  // A project's test checks every prefix of its events, so a shorter run is no other workload.
+  if (design != nullptr && !design->parts.empty() && !has_project(*run.code.text))
     counterexample.workload = run_differences(scenario_, run);
   counterexample.remark = {};
   const Setup& own = scenario_.setup;

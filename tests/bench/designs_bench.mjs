@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 
 const usage = `Usage: node tests/bench/designs_bench.mjs PROGRAM [OPTION…]
   --baseline PROGRAM  Measure this program too, and compare the two
-  --rows LIST         Measure only these rows [default: corpus,clients,workloads,claims,runs,calls,traffic,link]
+  --rows LIST         Measure only these rows [default: corpus,clients,workloads,claims,handler,runs,calls,traffic,link]
   --designs TEXT      In the first five rows, use only the designs whose name contains TEXT
   --repeat N          Take the median of N timings in the rows calls and link [default: 3]
   --cap N             Stop a process after N seconds of CPU time [default: 120]`;
@@ -168,6 +168,25 @@ function claims() {
   time_findings(designs_in('claims', '.js').filter((file) => !without_finding.includes(basename(file))), 5);
 }
 
+// A released baseline cannot run a project, so this row measures only the first program.
+function handler() {
+  const [shop, loader] = ['../project/shop', '../../cli/loader'].map((folder) => join(designs, folder));
+  for (const cwd of [shop, loader]) spawnSync('npm', ['ci', '--ignore-scripts'], { cwd });
+  process.env.NETSPLIT_TOOLS = loader;
+  const verify = (/** @type {string} */ name, /** @type {string[]} */ ...words) => {
+    const file = join(work, `${name}.netsplit.ts`);
+    spawnSync(programs[0], ['new', file, '--for', join(shop, 'app/api/webhooks', name, 'route.ts')]);
+    const run = measure(programs[0], ['verify', file, ...words]);
+    print(name, [`${run.elapsed.toFixed(1)} s, ${run.megabytes.toFixed(0)} MB`]);
+    return run;
+  };
+  const bug = verify('stripe', '--property', 'handles_concurrency');
+  print_goal('the finding within 3 s', bug.report?.verdict === 'not_as_expected' && bug.elapsed <= 3);
+  const fix = verify('fixed', '--time', '18s');
+  print_goal('a proof for one fault within 20 s and 500 MB',
+    fix.report?.properties.every((/** @type {any} */ one) => one.status === 'holds') && fix.elapsed <= 20 && fix.megabytes <= 500);
+}
+
 // Two versions of the fuzzer may make runs of different lengths, so the table also shows the steps.
 function runs() {
   const ratios = designs_in('corpus', '-fixed.js').map((file) => {
@@ -246,6 +265,7 @@ const rows = [
   { measure_row: clients, title: 'Faults proved: several clients' },
   { measure_row: workloads, title: 'CPU time of a bug in another workload' },
   { measure_row: claims, title: 'CPU time of a bug near a deadline' },
+  { measure_row: handler, title: 'A webhook handler, with its bundling' },
   { measure_row: runs, title: 'Random runs in a second of CPU time' },
   { measure_row: calls, title: 'CPU time of many calls' },
   { measure_row: traffic, title: 'CPU time of traffic' },

@@ -3,6 +3,8 @@ declare module 'netsplit:data' {
   const data: { url: string, stripe: any, models: Record<string, any>, enums: Record<string, string[]> };
   export default data;
 }
+declare module 'netsplit:route';
+declare module 'netsplit:test';
 declare module '@noble/hashes/*';
 declare module 'buffer/';
 declare module 'decimal.js';

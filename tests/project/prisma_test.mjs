@@ -55,7 +55,7 @@ test('random programs have the same results', { skip: !programs && 'PostgreSQL i
       for (const [i, step] of real.entries()) {
         // Prisma validates a whole batch first. The adapter may meet another error before that one.
         if (step.error === 'PrismaClientValidationError' && step.form === 'batch' && simulated[i].error) continue;
-        if (process.env.ALL) { if (JSON.stringify(simulated[i]) !== JSON.stringify(step) && step.seed !== globalThis.bad) { globalThis.bad = step.seed; console.log('DIFF', JSON.stringify(step), '\n  SIM', JSON.stringify({...simulated[i], calls: 0})); } } else assert.deepEqual(simulated[i], step, `real ${JSON.stringify(step)}\nsimulated ${JSON.stringify(simulated[i])}`);
+        assert.deepEqual(simulated[i], step, `real ${JSON.stringify(step)}\nsimulated ${JSON.stringify(simulated[i])}`);
       }
       for (const { error = 'success' } of real) outcomes.set(error, (outcomes.get(error) ?? 0) + 1);
     }

@@ -71,14 +71,14 @@ test('a set in memory stops duplicates only in a long-lived process that never f
 
 test('generated ids and times may differ, but a period that is extended twice may not', () => {
   const verify = (status, until) => netsplit(status, ['verify', '--runs', '150', write_handler(`await prisma.$transaction(async (tx) => {
-    await tx.user.update({ where: { id: "user_1" }, data: { status: "order-" + Date.now() } });
+    await tx.user.update({ where: { id: "user_1" }, data: { status: "order-" + Date.now().toString(36) } });
     await tx.auditLog.create({ data: { message: "paid" } });
     const old = await tx.payment.findFirst();
     await tx.payment.deleteMany();
-    await tx.payment.create({ data: { sessionId: crypto.randomUUID(), amount: 1.5, userId: "user_1", createdAt: new Date(${until} + 30 * 86400e3) } });
+    await tx.payment.create({ data: { sessionId: crypto.randomUUID(), amount: 1.5, userId: "user_1", createdAt: new Date(${until} + 600e3) } });
   });`)]);
-  assert.match(verify(0, 'Date.now()'), /Minor +a repeated or failed request can change AuditLog;/);
-  assert.match(verify(1, '(old?.createdAt.getTime() ?? Date.now())'), /Payment\.createdAt is "2026-03-02/);
+  assert.match(verify(0, 'Date.now()'), /Minor +AuditLog repeated;/);
+  assert.match(verify(1, '(old?.createdAt.getTime() ?? Date.now())'), /Payment\.createdAt is "2026-01-01T00:21/);
 });
 
 test("a replacement's calls are effects, which an idempotency key or the option ignore can excuse", () => {
@@ -90,11 +90,27 @@ test("a replacement's calls are effects, which an idempotency key or the option 
   verify(0, '', 'ignore: ["courier"],');
 });
 
+test('a repeated email is minor unless the test is strict about it, but a name that only resembles one is not', () => {
+  const verify = (status, name, options = '') => netsplit(status, ['verify', '--runs', '30', write_handler(`await ${name}("user_1");`, {
+    top: `import { ${name} } from "voicemail";`, options: `replace: { voicemail: stub() }, ${options}`,
+  })]);
+  assert.match(verify(0, 'sendWelcomeEmail'), /Minor +voicemail\.sendWelcomeEmail\(\) repeated/);
+  verify(1, 'sendWelcomeEmail', 'strict: ["voicemail"],');
+  verify(1, 'findOrCreateSmsCredits');
+});
+
+test("Stripe's objects keep the metadata that the handler writes", () => {
+  const file = write_handler(`await stripe.subscriptions.update("sub_1", { metadata: { done: "1" } });
+    console.log((await stripe.subscriptions.retrieve("sub_1")).metadata.done);`, { options: 'irregularities: 0, responses: { "POST /v1/subscriptions/sub_1": {} },' });
+  assert.deepEqual(printed(file), ['1']);
+});
+
 test('what is unsupported is refused with its name, its line and a remedy, even if the error is caught', () => {
   for (const [code, name, top] of [
     ['await prisma.$queryRaw`SELECT 1`', '$queryRaw in Prisma'],
     ['await prisma.user.findMany({ distinct: ["email"] })', 'cursor, distinct'],
     ['await stripe.refunds.create({ charge: "ch_1" })', 'the request POST /v1/refunds to Stripe'],
+    ['await stripe.subscriptions.list({ price: "price_9" })', 'the filter price'],
     ['await fetch("https://shipping.invalid/")', 'a request to shipping.invalid'],
     ['readFileSync(".env")', 'node:fs.readFileSync', 'import { readFileSync } from "fs";'],
     ['new Intl.NumberFormat()', 'Intl'],

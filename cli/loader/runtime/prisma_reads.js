@@ -34,7 +34,7 @@ async function counts_of(scope, model, rows, wanted) {
   const lists = Object.keys(model.fields).filter((name) => model.fields[name].relation && model.fields[name].is_list);
   /** @type {Row[]} */
   const counts = rows.map(() => ({}));
-  for (const [name, options] of wanted === true ? lists.map((name) => [name, true]) : defined_entries(wanted.select)) {
+  for (const [name, options] of defined_entries(wanted.select ?? Object.fromEntries(lists.map((list) => [list, true])))) {
     if (options) (await related_rows(scope, model, name, rows, options)).forEach(({ length }, i) => { counts[i][name] = length; });
   }
   return counts;

@@ -54,7 +54,7 @@ const stubbed = (name, result) => new Proxy(function () {}, {
   construct: () => stubbed(name, result),
   apply(target, self, given) {
     const site = site_of(name.split('.').at(-1));
-    let is_factory = /\.create(Client|Transport)$|\.(init|set[A-Z]\w*)$/.test(name);
+    let is_factory = /[a-z]Client$|\.(createTransport|init|setApiKey)$/.test(name);
     const done = Promise.resolve().then(() => is_factory ? stubbed(name, result) : perform(name, given, site).then(() => result));
     return new Proxy(done, {
       get(promise, key) {

@@ -5,7 +5,6 @@ import { call_part, host, refuse, shown, site_of } from './host.js';
 import { test } from './replacements.js';
 
 /** @typedef {Record<string, any>} StripeObject */
-/** @typedef {{ site?: import('./host.js').Site }} Origin */
 
 /** @type {Record<string, string>} */
 const kinds = {
@@ -37,6 +36,19 @@ function expanded(value, path, state) {
   return path.length === 0 || typeof object !== 'object' || !object ? object : { ...object, [path[0]]: expanded(object[path[0]], path.slice(1), state) };
 }
 
+/** @param {string} route */
+const response_advice = (route) => `give its response in the test file, as in responses: { "${route}": { id: "…" } }`;
+
+/** @type {(object: StripeObject, update: [string, string], site?: import('./host.js').Site) => StripeObject} */
+function updated(object, [route, body], site) {
+  const is_direct = route.endsWith(`/${object.id}`);
+  if (is_direct && route.startsWith('DELETE') && object.object === 'subscription') return { ...object, status: 'canceled' };
+  const changes = [...new URLSearchParams(body)].map(([name, value]) => [/^metadata\[(.+)\]$/.exec(name)?.[1], value]);
+  if (!is_direct || changes.length === 0 || changes.some(([key]) => !key))
+    refuse(`retrieving ${object.id} after ${route} has changed more than its metadata`, response_advice(`GET ${route.split(' ')[1]}`), site);
+  return { ...object, metadata: { ...object.metadata, ...Object.fromEntries(changes) } };
+}
+
 /** @type {(kind: string, id: string | undefined, url: URL, state: StripeObject) => StripeObject | undefined} */
 function retrieved(kind, id, url, state) {
   const parameters = [...url.searchParams];
@@ -46,7 +58,9 @@ function retrieved(kind, id, url, state) {
   let found = all.find((one) => one.id === id);
   if (id === undefined) {
     const status = url.searchParams.get('status');
-    const filters = parameters.filter(([name, value]) => name in all[0] && value !== 'all');
+    const filters = parameters.filter(([name, value]) => !/^(limit$|expand)/.test(name) && value !== 'all');
+    const [unknown] = filters.find(([name]) => typeof all[0][name] !== 'string' && typeof all[0][name] !== 'boolean') ?? [];
+    if (unknown) refuse(`the filter ${unknown} of a list in Stripe`, response_advice(`GET ${url.pathname}`), sites.get(`GET ${url.pathname}`));
     const data = all.filter((one) => filters.every(([name, value]) => String(one[name]) === value) && (status || kind !== 'subscription' || one.status !== 'canceled'));
     found = { object: 'list', data: data.slice(0, Number(url.searchParams.get('limit') ?? 10)), has_more: false, url: url.pathname };
   } else if (found && url.pathname.endsWith('/line_items')) {
@@ -68,7 +82,7 @@ export async function stripe_response(method, url, key, body) {
   const [, collection, id] = /^\/v1\/((?:checkout\/)?\w+)(?:\/(?!search$)([^/]+)(?:\/line_items)?)?$/.exec(url.pathname) ?? [];
   const stated = test.options.responses?.[route];
   if (stated === undefined && (method !== 'GET' || !kinds[collection]))
-    refuse(`the request ${route} to Stripe`, `give its response in the test file, as in responses: { "${route}": { id: "…" } }`, site);
+    refuse(`the request ${route} to Stripe`, response_advice(route), site);
   const request = host.request;
   const { result, failure } = await (method === 'GET'
     ? call_part({ to: 'stripe', message: 'Get', fields: { id: id ?? '' } }, site, id ? shown(id) : '…')
@@ -76,7 +90,10 @@ export async function stripe_response(method, url, key, body) {
   if (failure === 'timeout') throw Object.assign(new Error('socket hang up'), { code: 'ETIMEDOUT' });
   if (failure) return json(400, { error: { type: 'idempotency_error', message: 'This idempotency key was used with other parameters.' } });
   if (method !== 'GET' && request) request.report.effects = true;
-  const found = stated ?? retrieved(kinds[collection], id, url, project.stripe.states[result._version - 1]);
+  if (stated !== undefined) return json(200, stated);
+  const state = { ...project.stripe.states[result._version - 1] };
+  for (const update of state[id] ? result._updates : []) state[id] = updated(state[id], update, site);
+  const found = retrieved(kinds[collection], id, url, state);
   if (found) return json(200, found);
   return json(404, { error: { type: 'invalid_request_error', code: 'resource_missing', message: `No such ${kinds[collection]}: '${id}'` } });
 }

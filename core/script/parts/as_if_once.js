@@ -1,5 +1,5 @@
 // The property "as if each request ran once" for a design with clients.
-import { compare_with_references, ignored_with, remarks } from "./outcomes.js";
+import { compare_with_references, remarks, rules_of } from "./outcomes.js";
 
 /** @typedef {import("./outcomes.js").Outcome} Outcome */
 /** @typedef {{ request: number[], is_confirmed: boolean }} ClientCall */
@@ -45,8 +45,8 @@ const orders_of = (calls) => [
 
 /** @type {typeof import("netsplit/parts").asIfOnce} */
 export const asIfOnce = (options) => {
-  const { ignore = [] } = checkedOptions("asIfOnce", options, ["ignore"]);
-  const ignored = ignored_with(ignore);
+  const given = checkedOptions("asIfOnce", options, ["ignore", "strict"]);
+  const rules = rules_of(given);
   const subject = "the list of rows and effects";
   noteSelector(subject);
   return (world) => {
@@ -57,8 +57,8 @@ export const asIfOnce = (options) => {
       throw new TypeError(`asIfOnce tries every order of the calls, so it allows at most ${calls_max} calls`);
     const is_result = (/** @type {string} */ place) => place.endsWith(".results");
     noteSelector(subject, Object.entries(places).some(([place, list]) => !is_result(place) && list.length > 0));
-    const { major, minor } = JSON.parse(netsplitHost.remembered(JSON.stringify([ignore, calls, places]), () => {
-      const found = compare_with_references(JSON.parse(JSON.stringify(places)), orders_of(calls), ignored);
+    const { major, minor } = JSON.parse(netsplitHost.remembered(JSON.stringify([given, calls, places]), () => {
+      const found = compare_with_references(JSON.parse(JSON.stringify(places)), orders_of(calls), rules);
       return JSON.stringify(found);
     }));
     for (const place of minor) netsplitHost.remark(remarks.minor, place);

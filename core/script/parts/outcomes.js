@@ -5,38 +5,57 @@
 // Generated values differ between any two runs, so each reference run is made in three variants.
 // "early" is the run itself. "other" has other ids and random numbers: a value that changes with
 // them may be anything, and if it is a row's id, it must still lead to such a row. In "late", the
-// clocks are 12 hours ahead: a time that moves with them may differ by that much.
+// clocks are 12 hours ahead: a time that moves with them may differ as much as the clocks do.
 import { shown } from "./part.js";
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {Record<string, Fields[]>} Outcome */
 /** @typedef {{ values: Fields, other?: Fields, late?: Fields }} Expected  a record in each variant */
 /** @typedef {Record<string, Expected[]>} Reference */
-/** @typedef {{ place: string, harm: number, why: string, values: string[] }} Difference */
+/** @typedef {{ place: string, kind: string, harm: number, why: string, values: string[] }} Difference */
 /** @typedef {(place: string, column?: string) => boolean} Filter */
+/**
+ * @typedef {object} Rules
+ * @property {Filter} is_ignored
+ * @property {Filter} is_harmless  ignored or minor
+ * @property {number} clock_lead_s  by how much the run's clock may differ from a reference run's
+ */
 
 // These are the numbers of Remark in core/search/threads/probe.h.
 export const remarks = { minor: 0, no_effect: 1, fresh_process: 2, long_lived_process: 3 };
 
-const clock_shifts = [12 * 3600, 12 * 3600e3, 12 * 3600e6];
-const minor_effects = /mail|notif|sms|slack|discord|twilio|resend|sendgrid|postmark|analytics|posthog|sentry|logger/i;
-const reading_effects = /\.(get|list|find|retrieve|read|auth|current|is|has|verify)([A-Z]\w*)?\(\)$/;
-const minor_tables = /(\b|_)[lL]ogs?$|[a-z]Logs?$/;
+const late_s = 12 * 3600;
+const messaging_packages = /^@?(resend|nodemailer|sendgrid|postmark|mailgun|twilio|slack|posthog|sentry|segment)\b/;
+const messaging_calls = new RegExp("\\.(notify|log|track|capture)([A-Z]\\w*)?$|\\b(e?mail(er)?|logger|analytics)\\.(send|info|warn|error)$|" +
+  "\\.send\\w*(Email|Mail|Sms|SMS|Notification|Message|Receipt|Confirmation|Alert)$");
+const reading_calls = /\.(get|list|find|retrieve|read|auth|current|is|has|verify)(?!\w*(Or|And)[A-Z])([A-Z]\w*)?$/;
+const log_tables = /(\b|_)[lL]ogs?$|[a-z]Logs?$/;
+const ledger_tables = /credit|payment|transaction|balance|point|token|usage|wallet|ledger|billing|purchase|order|stock/i;
 const bookkeeping_tables = /(audit(_?trail|_?events?)?|notifications?|(webhook|stripe|processed)_?(events?|webhooks?))$/i;
-const minor_columns = /^last_?(stripe_?|webhook_?)?event/i;
+const bookkeeping_columns = /^last_?(stripe_?|webhook_?)?event/i;
 
 // A repeated email, an audit row or a column such as lastEventId differs even in correct code.
 /** @type {Filter} */
-export const is_minor = (place, column = "") => place.endsWith("()")
-  ? minor_effects.test(place) || reading_effects.test(place)
-  : minor_tables.test(place) || bookkeeping_tables.test(place) || minor_columns.test(column);
+const has_minor_name = (place, column = "") => place.endsWith("()")
+  ? [messaging_packages, messaging_calls, reading_calls].some((pattern) => pattern.test(place.slice(0, -2)))
+  : (log_tables.test(place) && !ledger_tables.test(place)) || bookkeeping_tables.test(place) || bookkeeping_columns.test(column);
 
 // Any write changes this column, even one that changes nothing else.
 export const is_update_time = (column = "") => /^updated_?at$/i.test(column);
 
-/** @type {(ignore: string[]) => Filter} */
-export const ignored_with = (ignore) => (place, column) => is_update_time(column) ||
-  ignore.some((name) => `${place}.${column ?? ""}.`.replace("()", "").startsWith(`${name.replace("()", "")}.`));
+/** @type {(options: { ignore?: string[], strict?: string[] }) => Rules} */
+export const rules_of = ({ ignore = [], strict = [] }) => {
+  /** @type {(names: string[], place: string, column?: string) => boolean} */
+  const lists = (names, place, column = "") =>
+    names.some((name) => `${place}.${column}.`.replace("()", "").startsWith(`${name.replace("()", "")}.`));
+  /** @type {Filter} */
+  const is_ignored = (place, column) => is_update_time(column) || lists(ignore, place, column);
+  return {
+    is_ignored,
+    is_harmless: (place, column) => is_ignored(place, column) || (has_minor_name(place, column) && !lists(strict, place, column)),
+    clock_lead_s: late_s,
+  };
+};
 
 // Asks the engine for a reference run. Each request is the number of a node, and a value.
 /** @type {(variant: string, requests: number[][]) => any} */
@@ -67,15 +86,30 @@ export const reference_for = (requests) => {
     }))]));
 };
 
-/** @type {(value: any, early: any, late: any) => boolean} */
-const is_shifted_time = (value, early, late) => {
-  if (typeof value !== typeof early || typeof late !== typeof early) return false;
-  if (typeof early === "number")
-    return clock_shifts.includes(late - early) && Math.abs(value - early) <= late - early;
-  if (typeof early !== "string" || early === late) return false;
-  if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(early)) return early <= value && value <= late;
-  const without_times = (/** @type {string} */ text) => text.replace(/\d{8,}|\d\d:[\d:.]+/g, "");
-  return [value, late].every((text) => without_times(text) === without_times(early));
+// Returns NaN unless the value is an ISO time in UTC. The formula counts years from March.
+/** @param {unknown} value */
+const seconds_of = (value) => {
+  const [year, month, day, hour, minute, second] =
+    /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):([\d.]+)Z$/.exec(String(value))?.slice(1).map(Number) ?? [NaN];
+  const years = year - Number(month < 3);
+  const leap_days = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
+  const days = 365 * years + leap_days + Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day;
+  return ((days * 24 + hour) * 60 + minute) * 60 + second;
+};
+
+/** @type {(value: any, early: any, late: any, lead_s: number) => boolean} */
+const is_shifted_time = (value, early, late, lead_s) => {
+  if (typeof value !== typeof early || typeof late !== typeof early || early === late) return false;
+  if (typeof early === "number") {
+    const unit = [1, 1e3, 1e6].find((one) => Math.abs((late - early) / one - late_s) < 5);
+    return unit !== undefined && Math.abs(value - early) <= lead_s * unit;
+  }
+  if (typeof early !== "string") return false;
+  if (!Number.isNaN(seconds_of(early))) return Math.abs(seconds_of(value) - seconds_of(early)) <= lead_s;
+  // A text such as "ORD-MJUOJ3X0" may differ in the long words that move with the clock.
+  const [words, early_words, late_words] = [value, early, late].map((text) => text.replace(/\d\d:[\d:.]+/g, "").split(/[\W_]/));
+  const moves = (/** @type {number} */ i) => early_words[i] !== late_words[i] && /^(?=.*\d).{4,}$|^m[j-z].{6}$/i.test(early_words[i]);
+  return words.length === early_words.length && early_words.every((/** @type {string} */ word, /** @type {number} */ i) => word === words[i] || moves(i));
 };
 
 /** @type {(expected: Expected, column: string) => boolean} */
@@ -87,8 +121,10 @@ class Comparison {
    * @param {Outcome} outcome
    * @param {Reference} reference
    * @param {Filter} skips
+   * @param {number} clock_lead_s
    */
-  constructor(outcome, reference, skips) {
+  constructor(outcome, reference, skips, clock_lead_s) {
+    this.clock_lead_s = clock_lead_s;
     this.outcome = outcome;
     this.reference = reference;
     this.skips = skips;
@@ -111,7 +147,7 @@ class Comparison {
       const [value, early] = [record[column] ?? null, expected.values[column] ?? null];
       if (this.skips(place, column)) return false;
       if (!is_generated(expected, column))
-        return !equal(value, early) && !is_shifted_time(value, early, expected.late?.[column]);
+        return !equal(value, early) && !is_shifted_time(value, early, expected.late?.[column], this.clock_lead_s);
       return value === null || (follows_ids && column !== "id" && !this.hasSameTarget(value, expected, column));
     });
   }
@@ -143,8 +179,11 @@ class Comparison {
       if (!record) return lacking(place, expected.values);
       extra.splice(extra.indexOf(record), 1);
       const row = this.outcome[place].length > 1 && "id" in record ? `${place}[${quoted(record.id)}]` : place;
-      return this.columns(place, record, expected).map((column) =>
-        changed(`${place}.${column}`, `${row}.${column}`, record[column], expected.values[column]));
+      return this.columns(place, record, expected).map((column) => {
+        const found = changed(`${place}.${column}`, `${row}.${column}`, record[column], expected.values[column]);
+        // An id that leads to a different row only repeats that row's own difference.
+        return is_generated(expected, column) ? { ...found, harm: -1 } : found;
+      });
     });
     return [...found, ...extra.map((record) => surplus(place, record))];
   }
@@ -157,46 +196,48 @@ const quoted = (value) => {
 };
 
 // The window translates a witness by its values, if interpreter.cpp has the same sentence.
-/** @type {(place: string, harm: number) => (texts: TemplateStringsArray, ...values: string[]) => Difference} */
-const difference = (place, harm) => (texts, ...values) =>
-  ({ place, harm, why: String.raw(texts, ...values), values });
+/** @type {(place: string, kind: string, harm: number) => (texts: TemplateStringsArray, ...values: string[]) => Difference} */
+const difference = (place, kind, harm) => (texts, ...values) =>
+  ({ place, kind, harm, why: String.raw(texts, ...values), values });
 
 /** @type {(place: string, name: string, value: any, expected: any) => Difference} */
-const changed = (place, name, value, expected) =>
-  difference(place, typeof (value?.decimal ? 0 : value) === "number" ? 3 : value === null || expected === null ? 0 : 1)`${
-    name} is ${quoted(value)}, but would be ${quoted(expected)} if each request ran once.`;
+const changed = (place, name, value, expected) => {
+  const is_amount = typeof value === "number" || value?.decimal !== undefined;
+  const harm = is_amount ? 3 : value === null || expected === null ? 0 : 1;
+  return difference(place, "changed", harm)`${name} is ${quoted(value)}, but would be ${quoted(expected)} if each request ran once.`;
+};
 /** @type {(place: string, record: Fields) => Difference} */
 const surplus = (place, record) =>
-  difference(place, 2)`${place} has ${quoted(record)}, which it would not have if each request ran once.`;
+  difference(place, "repeated", 2)`${place} has ${quoted(record)}, which it would not have if each request ran once.`;
 /** @type {(place: string, record: Fields) => Difference} */
 const lacking = (place, record) =>
-  difference(place, 2)`${place} lacks ${quoted(record)}, which it would have if each request ran once.`;
+  difference(place, "lost", 2)`${place} lacks ${quoted(record)}, which it would have if each request ran once.`;
 
 // The most harmful difference comes first.
-/** @type {(outcome: Outcome, reference: Reference, skips: Filter) => Difference[]} */
-export const differences = (outcome, reference, skips) => {
-  const comparison = new Comparison(outcome, reference, skips);
+/** @type {(outcome: Outcome, reference: Reference, rules: Rules, skips?: Filter) => Difference[]} */
+export const differences = (outcome, reference, { is_harmless, clock_lead_s }, skips = is_harmless) => {
+  const comparison = new Comparison(outcome, reference, skips, clock_lead_s);
   return Object.keys({ ...reference, ...outcome }).sort().filter((place) => !skips(place))
     .flatMap((place) => comparison.differences(place)).sort((a, b) => b.harm - a.harm);
 };
 
 // Looks for a reference run without major differences. If there is none, `major` has the differences
-// from the most similar one. Otherwise `minor` names the places of the minor differences.
+// from the most similar one. Otherwise `minor` names the minor differences, as in "AuditLog repeated".
 /**
- * @type {(outcome: Outcome, candidates: number[][][], ignored: Filter) =>
+ * @type {(outcome: Outcome, candidates: number[][][], rules: Rules) =>
  *   { major: Difference[], minor: string[] }}
  */
-export const compare_with_references = (outcome, candidates, ignored) => {
+export const compare_with_references = (outcome, candidates, rules) => {
   /** @type {Difference[] | undefined} */
   let fewest;
   /** @type {string[] | undefined} */
   let minor_places;
   for (const requests of candidates) {
     const reference = reference_for(requests);
-    const major = differences(outcome, reference, (...at) => ignored(...at) || is_minor(...at));
+    const major = differences(outcome, reference, rules);
     if (!fewest || major.length < fewest.length) fewest = major;
     if (major.length > 0) continue;
-    const places = differences(outcome, reference, ignored).map(({ place }) => place);
+    const places = differences(outcome, reference, rules, rules.is_ignored).map(({ place, kind }) => `${place} ${kind}`);
     if (!minor_places || places.length < minor_places.length) minor_places = places;
     if (places.length === 0) break;
   }

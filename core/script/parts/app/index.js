@@ -12,12 +12,12 @@ const project = JSON.parse(netsplitHost.project);
 export const stub = () => null;
 
 /** @param {Record<string, any>} options */
-export const webhook = ({ process, irregularities = 1, ignore = [], isolation, faultModel, longestFault }) => {
+export const webhook = ({ process, irregularities = 1, ignore, strict, isolation, faultModel, longestFault }) => {
   const is_long_lived = process === "long-lived";
   const app = is_long_lived ? LongLivedApp : App;
   const stripe = Stripe.with({ ...Stripe.options, events: project.events, irregularities });
   Object.defineProperties(app, { name: { value: "App" }, projectCalls: { value: project.calls } });
-  Object.defineProperty(stripe, "builtInProperties", { value: webhook_properties(ignore, is_long_lived) });
+  Object.defineProperty(stripe, "builtInProperties", { value: webhook_properties({ ignore, strict }, is_long_lived) });
   return design({
     stripe,
     app,

@@ -3,7 +3,7 @@
 //
 // A handler's clock is the time that comes with its request. This part advances that time with each
 // event and each retry, and so no run reads the simulator's clock, which would prevent a proof.
-import { Api } from "netsplit/parts";
+import { Api } from "../api.js";
 
 export const event_distance_us = 5_000_000;
 const response_timeout = "20s";
@@ -13,7 +13,7 @@ const rejections_max = 4;
 const hour_ms = 3_600_000;
 const clock_hours_max = 10;
 // The handler's clock in an ordinary run lies between these two; see ../outcomes.js.
-const clock_offsets_ms = { early: 1000, other: 1000, late: 1000 + 12 * hour_ms, ordinary: 10_000 };
+const clock_offsets_ms = { early: 1000, other: 1000, late: 2111 + 12 * hour_ms, ordinary: 10_000 };
 
 // Records the calls that the process makes to another service as effects.
 export class Service extends Api {
@@ -51,7 +51,7 @@ export class Stripe extends Service {
     if (netsplitHost.referenceRun) {
       // A negative value only creates the events up to that number.
       this._created = Math.max(this._created, Math.abs(value));
-      if (value > 0) this._responses.push({ event: value, ...await this.post(ctx, value) });
+      if (value > 0) this._responses.push({ event: value, ...await this.request(ctx, value) });
       return;
     }
     const { events, irregularities } = this.options;
@@ -88,7 +88,7 @@ export class Stripe extends Service {
 
   /** @type {(ctx: Context, number: number, remark: string) => Promise<"acknowledged" | "rejected" | "failed">} */
   async attempt(ctx, number, remark) {
-    const { status, _is_disturbed } = await this.post(ctx, number, remark);
+    const { status, _is_disturbed } = await this.request(ctx, number, remark);
     const is_acknowledged = status >= 200 && status < 300;
     this._seen.reordering ||= number < this._created;
     this._seen.failure ||= !is_acknowledged;
@@ -97,14 +97,14 @@ export class Stripe extends Service {
   }
 
   /** @type {(ctx: Context, number: number, remark?: string) => Promise<any>} */
-  post(ctx, number, remark = "") {
+  request(ctx, number, remark = "") {
     const { events } = this.options;
     while (this._deliveries.length < number) this._deliveries.push(0);
     const delivery = ++this._deliveries[number - 1];
     this._seen.duplicate ||= delivery > 1;
     const variant = netsplitHost.referenceRun;
     const label = remark !== "duplicate" && delivery > 1 ? "retry" : remark;
-    return ctx.call("app", "POST", {
+    return ctx.call(ctx.handlersOf("POST")[0][0], "POST", {
       event: number,
       now: 1000 * (events[this._created - 1].created + number) + 100 * Math.min(delivery, 9) +
         this._hours * hour_ms + clock_offsets_ms[variant ?? "ordinary"],
@@ -114,11 +114,19 @@ export class Stripe extends Service {
     }, { timeout: response_timeout }).catch(no_response);
   }
 
-  // The process has the objects as they are after each event, and needs only the number.
+  // By how many seconds a handler's clock can differ from that in a reference run. The margin is for its timers.
+  clockLead() {
+    const { events } = this.options;
+    return events.at(-1).created - events[0].created + 3600 * this._hours + 120;
+  }
+
+  // The process has the objects as they are after each event, and needs only the number, and the
+  // handler's own updates.
   /** @type {OnMessage} */
   Get(ctx, from, { id }) {
     if (netsplitHost.referenceRun) this._was_asked = true;
-    return { ...this.options.events[this._created - 1].summaries[id], _version: this._created };
+    const _updates = this.effects.filter(({ action }) => id !== "" && action.includes(`/${id}`)).map((effect) => [effect.action, effect.id]);
+    return { ...this.options.events[this._created - 1].summaries[id], _version: this._created, _updates };
   }
 }
 
