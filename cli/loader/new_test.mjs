@@ -11,7 +11,7 @@ import { kind_of, purchase_events } from './stripe_model.mjs';
 /** @typedef {import('./prisma_schema.mjs').Schema} Schema */
 /** @typedef {import('./prisma_schema.mjs').Model} Model */
 
-const service_packages = new RegExp('^(resend|nodemailer|postmark|mailgun\\.js|twilio|openai|next-auth|posthog-node|pusher|loops|firebase-admin|' +
+const service_packages = new RegExp('^(pg|resend|nodemailer|postmark|mailgun\\.js|twilio|openai|next-auth|posthog-node|pusher|loops|firebase-admin|' +
   '@(sendgrid|clerk|sentry|slack|aws-sdk|react-email|auth0|segment|getbrevo|mailchimp)/[^/]+)(/|$)');
 const event_type = /"((?:checkout\.session|customer(?:\.subscription)?|invoice|payment_intent|charge(?:\.dispute)?|refund|setup_intent|payment_method|account|price|product|transfer|payout)\.[a-z_]+)"/g;
 const amount_names = /credit|amount|quantity|count|token|seat|month|day|point/i;
@@ -171,7 +171,7 @@ export async function new_test_file(tools, file, route) {
       ? [`  assumePostgres: true,  // TODO: the schema is for ${schema.provider}, whose locks and isolation differ`] : [],
     ...block('env', '{}', entry_lines(env)),
     ...block('rows', '{}', has_database ? entry_lines(initial_rows(schema, code, metadata)) : [], 'TODO: check that these rows exist before the first event.'),
-    ...block('objects', '{}', entry_lines(objects), 'TODO: keep only the metadata that your checkout sets. Stripe does not copy it between objects.'),
+    ...block('objects', '{}', entry_lines(objects), 'TODO: these values are invented. Write the metadata that your checkout sets; Stripe does not copy it between objects.'),
     ...block('events', '[]', events),
     ...block('replace', '{}', replacements),
     '});',

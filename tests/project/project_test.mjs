@@ -30,6 +30,12 @@ test('a handler that does nothing is not tested, and the verdict names the looku
     /^Not tested: the handler changes nothing, because prisma\.user\.findUnique\(\{ where: \{ email: "nobody@example.com" \} \}\) in route\.ts:3 found no row/);
 });
 
+test('a pass lists an update that adds nothing, and top-level calls of a stub are no effects', () => {
+  const file = write_handler('await prisma.user.update({ where: { id: "user_1" }, data: { plan: "PRO", credits: { increment: 0 } } });',
+    { top: 'import provider from "sign-in"; export const providers = [provider({})];', options: 'replace: { "sign-in": stub() },' });
+  assert.match(netsplit(0, ['verify', file, '--runs', '100']), /but read the gaps below[^]*No effect +prisma\.user\.update\(.* in route\.ts:3 adds 0/);
+});
+
 test('a mistake in the test file or the project gets one message', () => {
   for (const [file, message] of [
     [() => write_test('missing.ts'), /^netsplit: test\.ts: the route "\.\/missing\.ts" is not a file/],

@@ -6,7 +6,7 @@ import { host, next_id, site_of } from './host.js';
 /** @typedef {{ run: () => void, delay_ms: number, due_ms: number, repeats: boolean, has_ref: boolean, request: any }} Timer */
 
 function note_input() {
-  if (host.is_preloading && site_of()) host.depends_on_request = true;
+  if (host.is_loading && !host.request && site_of()) host.depends_on_request = true;
 }
 
 // This is Chris Doty-Humphrey's generator sfc32.

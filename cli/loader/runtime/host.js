@@ -10,7 +10,7 @@
  * @property {Headers} [headers]
  * @property {boolean} has_failed_call  a call has timed out, or its transaction was aborted
  * @property {(() => unknown)[]} after  to run after the response
- * @property {{ error?: string, written: string[], misses: object[], effects?: boolean }} report  for a verdict "not tested"
+ * @property {{ error?: string, written: string[], misses: object[], updates: object[], effects?: boolean }} report  for a verdict "not tested"
  */
 
 export const host = {
@@ -25,7 +25,7 @@ export const host = {
   calls: new Map(),
   /** @type {string | null} */
   refusal: null,
-  is_preloading: false,
+  is_loading: false,  // the project's top-level code is running
   depends_on_request: false,  // the project's top-level code reads the clock or a random number
 };
 

@@ -40,7 +40,10 @@ async function send({ site, text, sent, transaction }, message, fields) {
     throw_failure(failure, fields.table);
   }
   const is_empty = !result || result.length === 0;
-  if (is_empty && message !== 'Insert') report?.misses.push({ table: fields.table, text: `${site?.callee}(${text}) in ${site?.place}` });
+  const described = { table: fields.table, text: `${site?.callee}(${text}) in ${site?.place}` };
+  if (is_empty && message !== 'Insert') report?.misses.push(described);
+  const adds_nothing = Object.values(fields.set ?? {}).some((change) => change.by === 0);
+  if (message === 'Update') report?.updates.push({ ...described, offset: site?.offset, why: is_empty ? 'changes no row' : adds_nothing ? 'adds 0' : '' });
   if (!is_empty && message !== 'Select') report?.written.push(fields.table);
   return result;
 }

@@ -27,13 +27,13 @@ function load() {
   require('netsplit:test');
   Object.assign(process.env, test.options.env);
   test.options.setup?.();
+  host.is_loading = true;
   route = require('netsplit:route');
+  host.is_loading = false;
 }
 
 export function preload() {
-  host.is_preloading = true;
   load();
-  host.is_preloading = false;
   return host.depends_on_request ? '' : 'reusable';
 }
 
@@ -73,7 +73,7 @@ async function status_of(event, request) {
 /** @param {{ request: number, event: number, now: number, seed: number, explains: boolean }} event */
 async function serve({ request: number, event, now, seed, explains }) {
   /** @type {ActiveRequest} */
-  const request = { has_failed_call: false, after: [], report: { written: [], misses: [] } };
+  const request = { has_failed_call: false, after: [], report: { written: [], misses: [], updates: [] } };
   host.now_ms = Math.max(host.now_ms, now);
   seed_random(seed);
   host.active.add(host.request = request);

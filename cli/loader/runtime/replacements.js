@@ -44,7 +44,7 @@ const promise_methods = ['then', 'catch', 'finally'];
 
 /**
  * A stub has every member. The result of a call is another stub, as in createClient().send(). The call
- * is an effect unless the code reads a member of its result at once.
+ * is an effect unless top-level code makes it, or the code reads a member of its result at once.
  * @type {(name: string, result: unknown) => any}
  */
 const stubbed = (name, result) => new Proxy(function () {}, {
@@ -54,7 +54,7 @@ const stubbed = (name, result) => new Proxy(function () {}, {
   construct: () => stubbed(name, result),
   apply(target, self, given) {
     const site = site_of(name.split('.').at(-1));
-    let is_factory = /[a-z]Client$|\.(createTransport|init|setApiKey)$/.test(name);
+    let is_factory = host.is_loading || /[a-z]Client$|\.(createTransport|init|setApiKey)$/.test(name);
     const done = Promise.resolve().then(() => is_factory ? stubbed(name, result) : perform(name, given, site).then(() => result));
     return new Proxy(done, {
       get(promise, key) {

@@ -36,7 +36,7 @@ const orders_with_lead = (event, created, count) => event > count ? [[]]
   : numbers_to(count).filter((lead) => lead >= Math.max(event, created)).flatMap((lead) =>
     orders_with_lead(event + 1, lead, count).map((rest) => [...lead > Math.max(event, created) ? [-lead] : [], event, ...rest]));
 
-// Refuses to test a handler that fails or does nothing, and otherwise returns the events without effect.
+// Refuses to test a handler that fails or does nothing, and otherwise returns what has no effect.
 /** @type {(events: { type: string }[], requests: Requests, rules: Rules) => string[]} */
 const check_reference = (events, requests, rules) => {
   /** @type {{ event: number, status: number, _report?: any }[]} */
@@ -58,8 +58,14 @@ const check_reference = (events, requests, rules) => {
     netsplitHost.refuse("the handler changes nothing" + (miss ? `, because ${advice(miss)}`
       : error ? `, and logs: ${error}` : "; give the events the metadata and the fields that it expects"));
   }
-  return reports.filter((one) => !one.has_effect && (one.miss || one.error))
-    .map(({ name, miss, error }) => `${name}: ${miss ? `${miss} found no row` : error}`);
+  // An update that does nothing for any of the events is not tested either.
+  const updates = responses.flatMap(({ _report }) => _report.updates).filter(({ table }) => counts(table));
+  const idle_updates = updates.filter(({ offset }) => updates.every((other) => other.offset !== offset || other.why));
+  const idle_events = reports.filter(({ has_effect, miss, error }) => !has_effect && (miss || error) && !idle_updates.some(({ text }) => text === miss));
+  return [
+    ...idle_events.map(({ name, miss, error }) => `${name}: ${miss ? `${miss} found no row` : error}`),
+    ...idle_updates.map(({ text, why }) => `${text} ${why}`),
+  ];
 };
 
 // The places that differ if the events are handled one at a time, in any of these orders.
