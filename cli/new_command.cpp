@@ -31,8 +31,8 @@ int new_test_for(const std::string& path, const std::string& route) {
   if (const Status written = text ? write_text(path, text.value()) : text.failure(); !written)
     return refuse(written.error());
   print("Created " + path + ", a test of " + route +
-        ". Check its lines marked TODO, and verify it with: " + command_on_file("verify", path) +
-        "\n");
+        ". Check the lines that have a comment, and verify it with: " +
+        command_on_file("verify", path) + "\n");
   return as_expected;
 }
 
@@ -76,16 +76,14 @@ void add_new_command(Commands& commands) {
                "early_job) or a protocol (lease_lock, two_phase_commit, raft, gossip) [default: "
                "a small client and server with a bug to find]");
   command.text("--for", "ROUTE", options.route,
-               "Write a test of this Stripe webhook handler in a Next.js project");
+               "Write a test of the Stripe webhook handler in this file of a Next.js project, such "
+               "as app/api/webhooks/stripe/route.ts");
   command.help(
       {"Without --for, the command also writes netsplit.d.ts, the type declarations for editors, "
        "next to FILE.",
        {{"Create a protocol and verify it", {"netsplit new mine.js", "netsplit verify mine.js"}},
         {"Test a design with a cache and a payment provider",
          {"netsplit new checkout.js --from checkout", "netsplit verify checkout.js"}},
-        {"Test your own webhook handler",
-         {"netsplit new hook.netsplit.ts --for app/api/webhooks/stripe/route.ts",
-          "netsplit verify hook.netsplit.ts"}},
         {"Start from the Raft implementation", {"netsplit new my-raft.js --from raft"}}},
        {{as_expected, "The file was created"},
         {bad_input, "FILE already exists or cannot be written, or the input is invalid"}}});

@@ -118,8 +118,8 @@ expect 0 run zero.json
 prints "violation reproduced"
 expect 1 run "$(cat date-zero.link)"
 expect 0 run "$("$netsplit" link date-zero.js)"
-for comparison in 'Date.now() < 60_000' '6e4 * 2 >= Date.now()' 'Date.now() <= this.limit' \
-  'Math.floor(Date.now() \/ 1000) === (60)'; do
+for comparison in 'Math.floor(Date.now() \/ 1000) === (60)' '6e4 * 2 >= Date.now()' 'Date.now() <= this.limit' \
+  'Date.now() < 60_000'; do
   edit date-zero.js "s/Date.now() - this.lastPage < 60_000/$comparison/; s/lastPage = 0/limit = 500; &/"
   expect 0 run edited.js
   grep -q "line 5.*small constant.*startDate: 0" err || fail "$comparison gets a warning"

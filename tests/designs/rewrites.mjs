@@ -14,7 +14,7 @@ const without_comments = (text) => text.replace(/\/\*[^]*?\*\/|\/\/.*/g, '');
 // The names that mean something to JavaScript or to Netsplit.
 function reserved_words() {
   const folder = new URL('../../core/script/', import.meta.url);
-  const files = ['netsplit.d.ts', ...readdirSync(new URL('parts', folder)).map((name) => `parts/${name}`)];
+  const files = ['netsplit.d.ts', ...readdirSync(new URL('parts', folder)).filter((name) => name.endsWith('.js')).map((name) => `parts/${name}`)];
   const api = files.map((file) => without_comments(readFileSync(new URL(file, folder), 'utf8')));
   const built_in = [Array, String, Map, Set, Object, Promise, Number, Math, JSON]
     .flatMap((type) => [type, type.prototype ?? {}]).flatMap(Object.getOwnPropertyNames);
