@@ -3,7 +3,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { InputError, project_root } from './input.mjs';
 
 /** @typedef {{ folder: string, require: (name: string) => any, esbuild: any }} Tools */
@@ -26,7 +26,7 @@ function installed_version(folder, name) {
 export function find_tools(file, settings, needed) {
   const wanted = Object.entries(read_json(new URL('package.json', import.meta.url)).dependencies);
   const project = project_root(file);
-  const own = process.env.NETSPLIT_TOOLS || join(settings || project, 'tools');
+  const own = resolve(process.env.NETSPLIT_TOOLS || join(settings || project, 'tools'));
   const folder = [own, join(project, 'node_modules', 'netsplit'), project].find((one) => needed === 'esbuild'
     ? installed_version(one, 'esbuild') : wanted.every(([name, version]) => installed_version(one, name) === version));
   if (folder === undefined) {

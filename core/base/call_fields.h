@@ -21,6 +21,9 @@ inline constexpr std::string_view callee = "_#callee";
 inline constexpr std::string_view slot = "_#slot";
 // Marks an event that ends an await, and says how to read its result.
 inline constexpr std::string_view wait = "_#wait";
+// In a request from a project's code: the offset of its call, and that call's callee and arguments.
+inline constexpr std::string_view site = "_#at";
+inline constexpr std::string_view wording = "_#as";
 
 // --- In a node's state --------------------------------------------------------------------------
 

@@ -100,7 +100,8 @@ TEST_CASE("history fields: names may have any letter case") {
                 "1 :invoke :read nil\n1 :ok :read 1\n") == "invalid");
   const std::string append = done("0", "txn", "[[:APPEND :x 1]]", "[[:Append :x 1]]");
   CHECK(outcome(append + done("0", "txn", "[[:R :x nil]]", "[[:R :x [1]]]")) == "valid");
-  CHECK(outcome(append + done("0", "txn", "[[:R :x nil]]", "[[:R :x [2]]]")) == "invalid");
+  CHECK(outcome(append + done("0", "txn", "[[:R :x nil]]", "[[:R :x [2]]]")) ==
+        "invalid: garbage-read");
 }
 
 TEST_CASE("history fields: the report names each field that was ignored") {

@@ -122,7 +122,7 @@ for (const [name, [file, ...imports], nodes, drive, expected] of [
   ['Queue', ['queue'], copy_and_consumer, ({ part }) => part.send('Job', 1), 'ran'],
   ['Topic', ['topic'], copy_and_consumer, ({ part }) => part.append('Job', 1), 'ran'],
   ['Client', ['client'], () => ({ part: [Copy.with({ call: (parts, n) => log(n) }), 2] }), undefined, 1],
-  ['Database', ['database', 'database_handle', 'query', 'replica', 'schema', 'tables'], () => ({ part: Copy.with({ replica: true }) }),
+  ['Database', ['database', 'database_handle', 'expression', 'query', 'replica', 'schema', 'tables'], () => ({ part: Copy.with({ replica: true }) }),
     async ({ part }) => log(await part.insert('t', { id: 4 })), 4],
 ]) {
   test(`a copy of ${file}.js works beside a design`, () => {

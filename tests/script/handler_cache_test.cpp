@@ -136,7 +136,7 @@ export const eventually = { low(world) { if (red(world) > 1) return `${red(world
 
 TEST_CASE("handler cache: the runtime has no other hidden fields than those of call_fields.h") {
   using namespace call_fields;
-  std::vector<std::string_view> known{call, route, callee, slot, call_fields::wait};
+  std::vector<std::string_view> known{call, route, callee, slot, call_fields::wait, site, wording};
   known.insert(known.end(), of_node.begin(), of_node.end());
   for (const std::string_view text : {script::prelude_text(), script::async_runtime_text(),
                                       script::named_nodes_text(), script::narration_text()}) {

@@ -85,16 +85,19 @@ TEST_CASE("repetition: a stuck run stalls without waiting for a long timer") {
                  3'000, check::Patience::sweep);
 }
 
-TEST_CASE("repetition: a run recovers at a distant timer or a stored deadline") {
-  for (const std::string count : {"", "++this.n;"}) {
-    check_recovery(long_ttl + "every('1s', async () => { " + count +
-                       "this.done = !await cache.get('key'); });",
-                   Recovery::recovered, 500);
-  }
+TEST_CASE("repetition: a run recovers at a distant timer if its skipped states repeat") {
+  check_recovery(long_ttl + "every('1s', async () => { this.done = !await cache.get('key'); });",
+                 Recovery::recovered, 500);
   check_recovery("every('100ms', ping); every('1h', () => { this.done = ++this.n > 5; });",
                  Recovery::recovered, 500);
+}
+
+TEST_CASE("repetition: a distant recovery of a loop that counts or reads a clock is undecided") {
+  check_recovery(
+      long_ttl + "every('1s', async () => { ++this.n; this.done = !await cache.get('key'); });",
+      Recovery::too_many_steps, 500);
   check_recovery("every('100ms', () => { this.done = ctx.clock() > microseconds('720h'); });",
-                 Recovery::recovered, 500);
+                 Recovery::too_many_steps, 500);
 }
 
 TEST_CASE("repetition: skipping neither outruns a tick counter nor expires a renewed deadline") {

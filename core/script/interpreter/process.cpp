@@ -128,7 +128,8 @@ Status Process::load() {
   JSRuntime* runtime = arena_.new_runtime();
   context_ = runtime != nullptr ? JS_NewContext(runtime) : nullptr;
   if (context_ == nullptr) return Error{"there is not enough memory to run the project"};
-  JS_SetRuntimeOpaque(runtime, this);  // see quickjs.patch, change 10
+  JS_SetRuntimeOpaque(runtime, this);
+  JS_SetRuntimeInfo(runtime, "process");  // see quickjs.patch, change 10
   JS_SetMaxStackSize(runtime, process_stack_max);
   JS_SetInterruptHandler(runtime, interrupt, this);
   JS_SetHostPromiseRejectionTracker(runtime, keep_engine_error, nullptr);
