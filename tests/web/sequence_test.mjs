@@ -25,7 +25,7 @@ async function open_counterexample(at) {
   await at.command('code', 'new');
   await at.replace_code(code);
   await at.page.keyboard.press('Control+i');
-  await at.shows(({ checker }) => checker.tasks.some((task) => task.kind === 'verify' && task.headline === 'once is violated' && !task.running),
+  await at.shows(({ checker }) => checker.tasks.some((task) => task.kind === 'verify' && task.headline === 'Broken: once is violated' && !task.running),
     'Verify finds the duplicate');
   return at.shows((state) => state.sequence?.property === 'once', 'the sequence diagram opens');
 }
