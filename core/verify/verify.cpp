@@ -273,7 +273,10 @@ class Verifier {
         (all.size() > 1 && std::all_of(all.begin(), all.end(), is_beyond_runs)) ||
         (!(has_single_faults() && report_.lacks_single_faults()) &&
          report_.random.runs >= std::max(saturated_runs_min, 2 * runs_at_last_news_));
-    return may_finish() && is_spent(timed) && is_spent(untimed) && are_runs_spent;
+    // The size of a check is only estimated, so a design's first proof gets the whole time.
+    const bool seeks_first_proof = timed.is_design() && timed.faults() <= 1 && timed.has_work();
+    return may_finish() && !seeks_first_proof && is_spent(timed) && is_spent(untimed) &&
+           are_runs_spent;
   }
 
   // Only the searches that have an end continue beyond the usual time.
