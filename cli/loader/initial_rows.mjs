@@ -11,8 +11,8 @@ import { stored_value } from './runtime/stored_values.js';
 const day_before_start = '2025-12-31T00:00:00.000Z';
 
 /** @type {(model: Model, number: number) => string | number} */
-export const placeholder_id = ({ name, fields }, number) =>
-  fields.id && fields.id.type !== 'String' ? number : `${name[0].toLowerCase()}${name.slice(1)}_${number}`;
+export const placeholder_id = ({ client_name, fields }, number) =>
+  fields.id && fields.id.type !== 'String' ? number : `${client_name}_${number}`;
 
 /** @type {(schema: Schema, model: Model, column: string, number: number) => unknown} */
 function placeholder(schema, model, column, number) {

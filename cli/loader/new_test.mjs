@@ -76,8 +76,8 @@ function metadata_value(schema, name) {
 /** @type {(schema: Schema, code: string, metadata: Record<string, string>) => Record<string, object[]>} */
 function initial_rows(schema, code, metadata) {
   const models = Object.values(schema.models);
-  const uses = (/** @type {Model} */ { name }, /** @type {string} */ methods) =>
-    new RegExp(`\\.${name[0].toLowerCase()}${name.slice(1)}\\.(${methods})\\w*\\(`).test(code);
+  const uses = (/** @type {Model} */ { client_name }, /** @type {string} */ methods) =>
+    new RegExp(`\\.${client_name}\\.(${methods})\\w*\\(`).test(code);
   const created = models.filter((model) => uses(model, 'create|upsert'));
   const related = (/** @type {Model} */ model) => Object.entries(model.fields).filter(([name, { relation }]) => relation &&
     (new RegExp(`\\b${name}: (true|\\{)`).test(code) || (created.includes(model) && relation.holds_key && !model.fields[name].is_optional)));

@@ -25,6 +25,7 @@ import { InputError, is_file, read_source, relative_path } from './input.mjs';
 /**
  * @typedef {object} Model
  * @property {string} name
+ * @property {string} client_name  as in prisma.orderItem
  * @property {Record<string, Field>} fields
  * @property {Record<string, string[]>} keys  the columns of each unique key, by its name in `where`
  */
@@ -72,7 +73,7 @@ function field_of({ fieldType, array, optional, attributes = [] }, model_names) 
 /** @type {(node: any, model_names: string[]) => Model} */
 function model_of({ name, properties }, model_names) {
   /** @type {Model} */
-  const model = { name, fields: {}, keys: {} };
+  const model = { name, client_name: name[0].toLowerCase() + name.slice(1), fields: {}, keys: {} };
   const is_key = (/** @type {any} */ attribute) => attribute.name === 'id' || attribute.name === 'unique';
   for (const node of properties) {
     if (node.type === 'field') {

@@ -2,10 +2,11 @@
 // An object has the fields of API versions both before and after 2025-03-31, which moved some of them.
 
 import { check_keys, InputError } from './input.mjs';
+import { start_ms } from './runtime/host.js';
 
 /** @typedef {Record<string, any>} StripeObject */
 
-const start_s = 1_767_225_600;  // usual_start_date_ms in core/run/setup.h
+const start_s = start_ms / 1000;
 const period = { start: start_s, end: start_s + 31 * 86_400 };
 const events_max = 12;
 const email = 'user1@example.com';

@@ -1,7 +1,7 @@
 // The clock, the random numbers and the timers of a process. The clock starts at the time that comes
 // with a request, and advances by a millisecond with each event, or to the end of a timer.
 
-import { host, next_id, site_of } from './host.js';
+import { host, next_id, site_of, start_ms } from './host.js';
 
 /** @typedef {{ run: () => void, delay_ms: number, due_ms: number, repeats: boolean, has_ref: boolean, request: any }} Timer */
 
@@ -85,7 +85,7 @@ Object.assign(globalThis, {
     return handle_of(id);
   },
   queueMicrotask: (/** @type {() => void} */ callback) => void Promise.resolve().then(callback),
-  performance: { now: () => Date.now() - 1_767_225_600_000, timeOrigin: 1_767_225_600_000 },
+  performance: { now: () => Date.now() - start_ms, timeOrigin: start_ms },
 });
 
 /** @param {number} id */

@@ -13,8 +13,10 @@
  * @property {{ error?: string, written: string[], misses: object[], updates: object[], effects?: boolean }} report  for a verdict "not tested"
  */
 
+export const start_ms = 1_767_225_600_000;  // usual_start_date_ms in core/run/setup.h
+
 export const host = {
-  now_ms: 1_767_225_600_000,
+  now_ms: start_ms,
   /** @type {ActiveRequest | null} The request on whose behalf the code is running. */
   request: null,
   /** @type {Set<ActiveRequest>} */

@@ -114,7 +114,7 @@ function lazy_query(model, method, options, own_transaction) {
 
 /** @type {(transaction?: Scope['transaction']) => Row} */
 const delegates = (transaction) => Object.fromEntries(Object.values(/** @type {Record<string, Model>} */ (project.models)).map((model) => {
-  const name = model.name[0].toLowerCase() + model.name.slice(1);
+  const name = model.client_name;
   const methods = Object.keys(operations).map((method) => [method, (options = {}) => lazy_query(model, method, options, transaction)]);
   return [name, with_others_unsupported(`prisma.${name}`, Object.fromEntries(methods), advice)];
 }));

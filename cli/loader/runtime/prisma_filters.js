@@ -10,7 +10,7 @@ import { defined_entries, field_of, invalid_query, is_plain_object, to_stored, u
 /** @type {Record<string, string>} */
 const comparisons = { lt: '<', lte: '<=', gt: '>', gte: '>=' };
 /** @type {Record<string, (text: string) => string>} */
-const patterns = { contains: (text) => `%${text}%`, startsWith: (text) => `${text}%`, endsWith: (text) => `%${text}`, equals: (text) => text };
+const patterns = { contains: (text) => `%${text}%`, startsWith: (text) => `${text}%`, endsWith: (text) => `%${text}` };
 
 /** @type {(expression: Expression) => boolean} An empty filter is dropped, whatever surrounds it. */
 const is_empty = ([operator, ...operands]) => operator === 'and' && operands.every(is_empty);
