@@ -76,8 +76,8 @@ void add_new_command(Commands& commands) {
                "early_job) or a protocol (lease_lock, two_phase_commit, raft, gossip) [default: "
                "a small client and server with a bug to find]");
   command.text("--for", "ROUTE", options.route,
-               "Write a test of the Stripe webhook handler in this file of a Next.js project, such "
-               "as app/api/webhooks/stripe/route.ts");
+               "Write a test of the webhook handler, route or job in this file of your project, "
+               "such as app/api/webhooks/stripe/route.ts");
   command.help(
       {"Without --for, the command also writes netsplit.d.ts, the type declarations for editors, "
        "next to FILE.",

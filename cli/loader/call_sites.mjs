@@ -39,7 +39,7 @@ function with_sources({ own_files }, script, root) {
 export function call_sites(bundle, script, root, schema) {
   const { text, files } = with_sources(bundle, script, root);
   const map = new SourceMap(bundle.map);
-  const models = Object.keys(schema?.models ?? {}).map((name) => name.toLowerCase());
+  const models = Object.keys(bundle.clients.has('prisma') && schema?.models || {}).map((name) => name.toLowerCase());
   /** @type {Record<number, Site[]>} */
   const table = {};
   const database_calls = new Set();
@@ -62,7 +62,9 @@ export function call_sites(bundle, script, root, schema) {
       const written = /([\w$]+(\(\))?\??\.)*[\w$]+$/.exec(line.slice(Math.max(column - 100, 0), column))?.[0] ?? '';
       const callee = written.includes('.') || !call ? written : call[0].slice(0, -1);
       const [model, method] = callee.split('.').slice(-2);
-      if (models.includes(model?.toLowerCase()) && /^(find|create|update|upsert|delete|count|aggregate)/.test(method ?? '')) database_calls.add(offset);
+      const is_prisma = models.includes(model?.toLowerCase()) && /^(find|create|update|upsert|delete|count|aggregate)/.test(method ?? '');
+      const is_supabase = bundle.clients.has('supabase') && /(?<!Buffer|Array|storage)\.(from|rpc)$/.test(callee) && code[open + 1] === '"';
+      if (is_prisma || is_supabase) database_calls.add(offset);
       return [/** @type {Site} */ ([open + 1, offset, `${file.name}:${originalLine + 1}`, callee])];
     });
   }

@@ -12,7 +12,8 @@ const day_before_start = '2025-12-31T00:00:00.000Z';
 
 /** @type {(model: Model, number: number) => string | number} */
 export const placeholder_id = ({ client_name, fields }, number) =>
-  fields.id && fields.id.type !== 'String' ? number : `${client_name}_${number}`;
+  fields.id && !['String', 'Any'].includes(fields.id.type) ? number
+    : /^(users?|profiles)$/.test(client_name) ? `user_${number}` : `${client_name}_${number}`;
 
 /** @type {(schema: Schema, model: Model, column: string, number: number) => unknown} */
 function placeholder(schema, model, column, number) {
@@ -25,6 +26,7 @@ function placeholder(schema, model, column, number) {
   if (parent?.relation?.other.join() === 'id') return placeholder_id(schema.models[parent.type], is_unique ? number : 1);
   if (column === 'id') return placeholder_id(model, number);
   if (field.type === 'Int' && /stock|inventory|available|remaining/i.test(column)) return 100;
+  if (field.type === 'String' && field.choices) return field.choices[0];
   if (field.type === 'String') return /email/i.test(column) ? `user${number}@example.com` : `${column}_${number}`;
   return schema.enums[field.type]?.[0] ?? { Boolean: false, DateTime: day_before_start, Json: {} }[field.type] ?? number;
 }
@@ -32,12 +34,12 @@ function placeholder(schema, model, column, number) {
 /** @type {(schema: Schema, model: Model, given: Row, number: number) => Row} */
 function complete_row(schema, model, given, number) {
   const columns = Object.keys(model.fields).filter((name) => !model.fields[name].relation && !['Bytes', 'Unsupported'].includes(model.fields[name].type));
-  check_keys(`a row of ${model.name}`, given, columns);
-  const row = Object.fromEntries(columns.map((column) => {
+  if (!model.is_untyped) check_keys(`a row of ${model.name}`, given, columns);
+  const row = Object.fromEntries([...new Set([...columns, ...Object.keys(given)])].map((column) => {
     const value = column in given ? given[column] : placeholder(schema, model, column, number);
     const fail = (/** @type {string} */ why) => { throw new InputError(`rows: ${model.name}.${column} ${why}`); };
     if (typeof value?.getTime === 'function') fail(`is a Date: write a string, such as "${day_before_start}"`);
-    return [column, stored_value(model.fields[column], schema.enums, value, { invalid: fail, unsupported: fail })];
+    return [column, stored_value(model.fields[column] ?? { type: 'Any', is_optional: true }, schema.enums, value, { invalid: fail, unsupported: fail })];
   }));
   return { id: number, ...row };  // a table without the column id gets a hidden one
 }
@@ -68,6 +70,14 @@ export function database_options(schema, given) {
       add(parent, Object.fromEntries(keys.map((key, i) => [key, values[i]])));
     }
   }
-  const unique = Object.fromEntries(models.map(({ name, keys }) => [name, Object.values(keys).filter((columns) => columns.join() !== 'id')]));
-  return { tables, unique, foreignKeys };
+  const unique = Object.fromEntries(models.map(({ name, keys, partial_keys = {} }) =>
+    [name, [...Object.values(keys).filter((columns) => columns.join() !== 'id'), ...Object.values(partial_keys)]]));
+  const checks = Object.fromEntries(models.flatMap((model) => model.checks ? [[model.name, checks_of(model)]] : []));
+  return { tables, unique, foreignKeys, checks };
 }
+
+/** @type {(model: Model) => [string, any[]][]} Each check with the failure that it causes. */
+const checks_of = ({ fields, checks = {} }) => /** @type {[string, any[]][]} */ ([
+  ...Object.keys(fields).filter((column) => !fields[column].is_optional && !fields[column].relation).map((column) => [`null: ${column}`, ['not', ['null', column]]]),
+  ...Object.entries(checks).map(([name, expression]) => [`check: ${name}`, expression]),
+]);

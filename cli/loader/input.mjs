@@ -5,6 +5,9 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 
 export class InputError extends Error {}
 
+/** @type {Set<string>} For --watch. */
+export const files_read = new Set();
+
 /** @param {string} path */
 export const is_file = (path) => existsSync(path) && statSync(path).isFile();
 
@@ -16,16 +19,23 @@ export const relative_path = (folder, path) => relative(folder, path).split(sep)
  * as a marker of core/run/script_bundle.h.
  * @param {string} path
  */
-export const read_source = (path) => readFileSync(path, 'utf8').replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
-  .replace(/[^\n\t\P{Cc}]/gu, ' ').replace(/^\/\/# /gm, '//  ');
-
-/** @param {string} file */
-export function project_root(file) {
-  for (let folder = dirname(resolve(file)); folder !== dirname(folder); folder = dirname(folder)) {
-    if (is_file(join(folder, 'package.json'))) return folder;
-  }
-  return dirname(resolve(file));
+export function read_source(path) {
+  files_read.add(resolve(path));
+  return readFileSync(path, 'utf8').replace(/^\uFEFF/, '').replaceAll('\r\n', '\n').replace(/[^\n\t\P{Cc}]/gu, ' ').replace(/^\/\/# /gm, '//  ');
 }
+
+/**
+ * The file's folder and those above it, from the innermost.
+ * @type {(file: string) => string[]}
+ */
+export function folders_above(file) {
+  const folder = dirname(resolve(file));
+  return folder === resolve(file) ? [] : [folder, ...folders_above(folder)];
+}
+
+/** @type {(file: string) => string} A function for Deno may have no package.json. */
+export const project_root = (file) => folders_above(file).find((folder) => is_file(join(folder, 'package.json')))
+  ?? folders_above(file).find((folder) => existsSync(join(folder, 'supabase'))) ?? dirname(resolve(file));
 
 /**
  * Rethrows the failure of a build as its first error.

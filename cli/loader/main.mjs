@@ -3,19 +3,28 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { design_script } from './design_script.mjs';
-import { InputError } from './input.mjs';
+import { files_read, InputError } from './input.mjs';
 import { new_test_file } from './new_test.mjs';
 import { project_script } from './project_script.mjs';
+import { start_server } from './serve_finding.mjs';
 import { find_tools } from './tools.mjs';
 
 const beside = (/** @type {string} */ name) => new URL(name, import.meta.url);
 
-/** @param {{ command: 'load' | 'new', file: string, route: string, settings: string }} request */
-async function run({ command, file, route, settings }) {
-  if (command === 'new') return new_test_file(find_tools(file, settings, 'all'), file, route);
+/** @type {(file: string, settings: string) => Promise<string>} */
+async function load(file, settings) {
   const script = await design_script(find_tools(file, settings, 'esbuild'), file);
   if (!/\bfrom\s*["']netsplit\/app["']/.test(script)) return script;
   return project_script(find_tools(file, settings, 'all'), file, script);
+}
+
+/** @param {Record<'command' | 'file' | 'route' | 'settings' | 'page', string>} request */
+async function run({ command, file, route, settings, page }) {
+  if (command === 'new') return new_test_file(find_tools(file, settings, 'all'), file, route);
+  if (command === 'serve') return start_server(file, page);
+  if (command === 'load') return load(file, settings);
+  await load(file, settings).catch(() => {});  // an invalid file is among those to list
+  return [...files_read].join('\n');
 }
 
 const request = JSON.parse(readFileSync(beside('request.json'), 'utf8'));

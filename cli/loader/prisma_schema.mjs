@@ -9,7 +9,9 @@ import { InputError, is_file, read_source, relative_path } from './input.mjs';
  * @property {string} type  a scalar type, an enum or a model
  * @property {boolean} is_list
  * @property {boolean} is_optional
- * @property {{ value: any } | { call: string }} [default]
+ * @property {{ value: any } | { call: string, offset_ms?: number }} [default]
+ * @property {boolean} [has_no_zone]
+ * @property {string[]} [choices]  the values that a check allows
  * @property {boolean} [is_updated_at]
  * @property {number | null} scale  the digits after the point; null for a float
  * @property {Relation} [relation]
@@ -28,6 +30,12 @@ import { InputError, is_file, read_source, relative_path } from './input.mjs';
  * @property {string} client_name  as in prisma.orderItem
  * @property {Record<string, Field>} fields
  * @property {Record<string, string[]>} keys  the columns of each unique key, by its name in `where`
+ * @property {string[]} [primary_key]  this and the following are only for Supabase
+ * @property {Record<string, { columns: string[], where: any[] }>} [partial_keys]
+ * @property {Record<string, any[]>} [checks]  the expression of each constraint
+ * @property {string[]} [assumptions]  what a verdict says if the handler uses the table
+ * @property {boolean} [is_untyped]
+ * @property {boolean} [has_all_keys]
  */
 /** @typedef {{ models: Record<string, Model>, enums: Record<string, string[]>, provider: string, output?: string }} Schema */
 
@@ -112,10 +120,12 @@ function find_schema(root) {
 }
 
 /** @type {(tools: import('./tools.mjs').Tools, root: string, path?: string) => Schema | null} */
-export function read_schema(tools, root, path = find_schema(root)) {
+export function read_prisma_schema(tools, root, path = find_schema(root)) {
   if (!path) return null;
   if (!existsSync(path)) throw new InputError(`${relative_path('', path)}: there is no such schema`);
-  const blocks = schema_files(path).flatMap((file) => {
+  const files = schema_files(path).filter((file) => !/\.(sql|ts)$/.test(file));
+  if (files.length === 0) return null;
+  const blocks = files.flatMap((file) => {
     try {
       return tools.require('@mrleebo/prisma-ast').getSchema(read_source(file)).list.map((/** @type {any} */ block) => ({ ...block, file }));
     } catch (error) {

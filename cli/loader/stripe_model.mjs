@@ -8,7 +8,6 @@ import { start_ms } from './runtime/host.js';
 
 const start_s = start_ms / 1000;
 const period = { start: start_s, end: start_s + 31 * 86_400 };
-const events_max = 12;
 const email = 'user1@example.com';
 
 /** @type {(url: string, data: StripeObject[]) => StripeObject} */
@@ -112,8 +111,6 @@ function state_of(changes) {
  * @param {Record<string, StripeObject>} [initial]  the fields of each kind of object
  */
 export function stripe_history(given_events, initial = {}) {
-  if (!Array.isArray(given_events) || given_events.length === 0 || given_events.length > events_max)
-    throw new InputError(`events must list 1 to ${events_max} events, such as ["checkout.session.completed"]`);
   /** @type {Map<string, [string, StripeObject]>} */
   const changes = new Map();
   const first_id = (/** @type {string} */ kind) => object_of(kind, initial[kind] ?? {}).id;
@@ -140,6 +137,7 @@ export function stripe_history(given_events, initial = {}) {
     // The ids say nothing about the order of the events.
     return { id: `evt_${(7 * i + 5) % 13}`, object: 'event', type, created, data, livemode: false, pending_webhooks: 1, request: { id: null, idempotency_key: null } };
   });
+  if (events.length === 0) states.push(state_of(changes));
   const summaries = states.map((state) => Object.fromEntries(Object.values(state).map(({ id, status, items }) =>
     [id, { id, status, price: items?.data[0]?.price.id }])));
   return { events, states, summaries };

@@ -148,9 +148,12 @@ std::vector<CoverageLine> remark_lines(const VerifyReport& report) {
   for (const auto& [kind, process] : processes) {
     const Phrase count = remarks_phrase(report, kind, ", ");
     if (count.empty()) continue;
-    lines.push_back({phrase("Tested"), phrase("{}; duplicated or late events in each run: up to {}",
-                                              {process, count})});
+    lines.push_back(
+        {phrase("Tested"),
+         phrase("{}; duplicated or late requests in each run: up to {}", {process, count})});
   }
+  if (const Phrase texts = remarks_phrase(report, Remark::assumption, "; "); !texts.empty())
+    lines.push_back({phrase("Assumed"), texts});
   if (const Phrase places = remarks_phrase(report, Remark::minor_difference, ", "); !places.empty())
     lines.push_back(
         {phrase("Minor"),

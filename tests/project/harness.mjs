@@ -7,7 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const here = (name) => fileURLToPath(new URL(name, import.meta.url));
-const program = resolve(process.env.NETSPLIT);
+export const program = resolve(process.env.NETSPLIT);
 
 export const folder = mkdtempSync(join(tmpdir(), 'netsplit shop '));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -21,10 +21,12 @@ export function write(name, text) {
   writeFileSync(join(folder, name), text);
 }
 
+export const tools = { NETSPLIT_TOOLS: here('../../cli/loader') };
+
 // Returns both streams as one text.
 export function netsplit(status, words, env = {}) {
   const run = spawnSync(program, words, {
-    cwd: folder, encoding: 'utf8', maxBuffer: 1 << 28, timeout: 300_000, env: { ...process.env, NETSPLIT_TOOLS: here('../../cli/loader'), ...env },
+    cwd: folder, encoding: 'utf8', maxBuffer: 1 << 28, timeout: 120_000, env: { ...process.env, ...tools, ...env },
   });
   const text = run.stdout + run.stderr;
   assert.equal(run.status, status, `netsplit ${words.join(' ')}\n${text.slice(0, 6000)}`);
@@ -43,6 +45,19 @@ export const scenario = webhook({
   ${options}
 });
 ${more}`);
+  return 'test.ts';
+}
+
+// Writes a route, and a test in which users call it. `options` is code, and overrides the defaults.
+export function write_endpoint(code, options = '', route = 'route.ts') {
+  write(route, code);
+  write('test.ts', `import { endpoint, hmac, signedInUser, stub } from "netsplit/app";
+export const scenario = endpoint({
+  route: "./${route}",
+  env: { SUPABASE_URL: "https://test.supabase.co", KEY: "test" },
+  requests: [{ body: { n: 1 } }],
+  ${options}
+});`);
   return 'test.ts';
 }
 

@@ -107,7 +107,7 @@ test("Stripe's objects keep the metadata that the handler writes", () => {
 
 test('what is unsupported is refused with its name, its line and a remedy, even if the error is caught', () => {
   for (const [code, name, top] of [
-    ['await prisma.$queryRaw`SELECT 1`', '$queryRaw in Prisma'],
+    ['await prisma.$queryRaw`SELECT 1`', 'SQL text ($queryRaw) in Prisma'],
     ['await prisma.user.findMany({ distinct: ["email"] })', 'cursor, distinct'],
     ['await stripe.refunds.create({ charge: "ch_1" })', 'the request POST /v1/refunds to Stripe'],
     ['await stripe.subscriptions.list({ price: "price_9" })', 'the filter price'],
@@ -122,7 +122,7 @@ test('what is unsupported is refused with its name, its line and a remedy, even 
 
 test('an unsupported call that only a fault reaches prevents a pass', () => {
   const file = write_handler(`try { ${save} } catch (error) { await prisma.$executeRaw\`SELECT 1\`.catch(() => {}); throw error; }`);
-  assert.match(netsplit(3, ['verify', file, '--runs', '100']), /^Not tested: route\.ts:3: Netsplit does not support \$executeRaw/);
+  assert.match(netsplit(3, ['verify', file, '--runs', '100']), /^Not tested: route\.ts:3: Netsplit does not support SQL text \(\$executeRaw/);
 });
 
 test('an endless loop, an endless recursion and a huge heap meet their limits', () => {

@@ -39,7 +39,7 @@ test('a pass lists an update that adds nothing, and top-level calls of a stub ar
 test('a mistake in the test file or the project gets one message', () => {
   for (const [file, message] of [
     [() => write_test('missing.ts'), /^netsplit: test\.ts: the route "\.\/missing\.ts" is not a file/],
-    [() => write_handler('', { options: 'event: [],' }), /webhook\(\) has no "event": expected one of route, env/],
+    [() => write_handler('', { options: 'event: [],' }), /webhook\(\) has no "event": expected one of events, route/],
     [() => write_handler('prisma;', { options: 'rows: { User: [{ plan: "GOLD" }] },' }), /rows: User\.plan must be one of FREE, PRO/],
     [() => write_handler('', { options: 'replace: { resent: {} },' }), /replace lists "resent", which the handler does not import/],
     [() => write_handler('left();', { top: 'import { left } from "left-out";' }), /route\.ts:1: cannot find the module "left-out"/],

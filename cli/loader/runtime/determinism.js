@@ -3,7 +3,7 @@
 
 import { host, next_id, site_of, start_ms } from './host.js';
 
-/** @typedef {{ run: () => void, delay_ms: number, due_ms: number, repeats: boolean, has_ref: boolean, request: any }} Timer */
+/** @typedef {{ run: () => void, delay_ms: number, due_ms: number, repeats: boolean, has_ref: boolean, is_own: boolean, request: any }} Timer */
 
 function note_input() {
   if (host.is_loading && !host.request && site_of()) host.depends_on_request = true;
@@ -63,7 +63,7 @@ function handle_of(id, timer) {
     if (timer) timer.has_ref = has_ref;
     return handle;
   };
-  const handle = { ref: set_ref(true), unref: set_ref(false), hasRef: () => timer?.has_ref, [Symbol.toPrimitive]: () => id };
+  const handle = { ref: set_ref(true), unref: set_ref(false), hasRef: () => timer?.has_ref, close: () => clear(id), [Symbol.toPrimitive]: () => id };
   return handle;
 }
 
@@ -71,7 +71,8 @@ function handle_of(id, timer) {
 const timer_function = (repeats) => (/** @type {Function} */ callback, delay = 0, /** @type {unknown[]} */ ...values) => {
   const delay_ms = delay >= 1 && delay < 2 ** 31 ? Math.trunc(delay) : 1;
   const id = next_id();
-  const timer = { run: () => callback(...values), delay_ms, due_ms: host.now_ms + delay_ms, repeats, has_ref: true, request: host.request };
+  const is_own = !repeats || site_of() !== undefined;
+  const timer = { run: () => callback(...values), delay_ms, due_ms: host.now_ms + delay_ms, repeats, has_ref: true, is_own, request: host.request };
   timers.set(id, timer);
   return handle_of(id, timer);
 };
@@ -94,7 +95,7 @@ export function fire_timer(id) {
   armed.delete(id);
   if (!timer) return;
   host.now_ms = Math.max(host.now_ms, timer.due_ms);
-  host.request = timer.request;
+  host.request = timer.request ?? host.request;
   timer.due_ms = host.now_ms + timer.delay_ms;
   if (timer.repeats) idle_ticks += 1;
   else timers.delete(id);
@@ -113,14 +114,15 @@ export const has_timer_of = (request) => [...timers.values()].some((timer) => ti
 
 /**
  * Tells the simulator which timers to set and to cancel. A run must end, so an idle process stops its
- * intervals and the timers that would not keep Node.js running.
+ * intervals and the timers that would not keep Node.js running. A library's housekeeping, such as the
+ * refreshing of tokens, never runs.
  * @param {number} idle_ticks_max  how often its intervals may still fire
  */
 export function update_timers(idle_ticks_max) {
   const is_busy = host.active.size + host.calls.size > 0;
   if (host.active.size > 0) idle_ticks = 0;
   const is_wanted = (/** @type {Timer | undefined} */ timer) =>
-    timer && (is_busy || (timer.has_ref && !timer.repeats) || idle_ticks < idle_ticks_max);
+    timer && (timer.has_ref || timer.is_own) && (is_busy || (timer.has_ref && !timer.repeats) || idle_ticks < idle_ticks_max);
   for (const id of armed) {
     if (!is_wanted(timers.get(id)) && armed.delete(id)) host.commands.push({ cancel: id });
   }

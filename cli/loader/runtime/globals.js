@@ -1,13 +1,14 @@
 // The globals of Node.js that QuickJS lacks. process.js refuses the use of any other.
 
 import './determinism.js';
+import './abort.js';
 import 'core-js/stable/atob.js';
 import 'core-js/stable/btoa.js';
 import 'core-js/stable/structured-clone.js';
 import 'core-js/stable/url/index.js';
 import 'core-js/stable/url-search-params/index.js';
 import { Buffer } from 'buffer/';
-import { host, refuse, shown, with_others_unsupported } from './host.js';
+import { host, place_of, refuse, shown, unsupported, with_others_unsupported } from './host.js';
 
 const log_lines_max = 100;  // for one event
 
@@ -28,7 +29,7 @@ class TextDecoder {
 /** @param {boolean} is_error */
 const printer = (is_error) => (/** @type {unknown[]} */ ...values) => {
   const line = values.map((value) => typeof value === 'string' ? value : shown(value)).join(' ');
-  if (is_error && host.request) host.request.report.error = line;
+  if (is_error && host.request) host.request.report.error = (values.flatMap((value) => value instanceof Error ? place_of(value.stack ?? '') : [])[0] ?? '') + line;
   if (host.commands.length < log_lines_max) host.commands.push({ log: line });
 };
 const ignore = () => {};
@@ -38,26 +39,48 @@ export const process = with_others_unsupported('process', {
   env: { NODE_ENV: 'production' },
   argv: [], pid: 1, platform: 'linux', arch: 'x64', version: 'v20.0.0', versions: { node: '20.0.0' }, browser: undefined, type: undefined,
   noDeprecation: true, cwd: () => '/', uptime: () => performance.now() / 1000, emitWarning: ignore, on: ignore, once: ignore, off: ignore,
+  listeners: () => [], listenerCount: () => 0, getBuiltinModule: undefined, binding: undefined, release: { name: 'node' }, [Symbol.toStringTag]: 'process',
+  hrtime: Object.assign(([seconds, nanos] = [0, 0]) => [Math.floor(performance.now() / 1000) - seconds, performance.now() % 1000 * 1e6 - nanos],
+    { bigint: () => BigInt(performance.now()) * 1_000_000n }),
   stdout: { write: printer(false) }, stderr: { write: printer(true) },
   nextTick: (/** @type {Function} */ callback, /** @type {unknown[]} */ ...values) => queueMicrotask(() => callback(...values)),
 });
 
 Object.assign(globalThis, {
-  global: globalThis, process, Buffer, TextEncoder, TextDecoder,
+  global: globalThis, process, Buffer, TextEncoder, TextDecoder, __dirname: '/', __filename: '/index.js',
+  WebSocket: unsupported('WebSocket'),  // supabase-js requires the class, even without subscriptions
   console: {
     ...Object.fromEntries(['log', 'info', 'debug', 'dir', 'table', 'trace', 'group'].map((name) => [name, printer(false)])),
     ...Object.fromEntries(['time', 'timeEnd', 'groupEnd'].map((name) => [name, ignore])),
     warn: printer(true), error: printer(true),
   },
 });
-Object.assign(Error, { captureStackTrace: ignore });
+// The package depd, which Express uses, reads the call sites of V8.
+const call_site = new Proxy({}, { get: () => ignore });
+Object.assign(Error, {
+  captureStackTrace(/** @type {object} */ target) {
+    const prepare = Reflect.get(Error, 'prepareStackTrace');
+    if (prepare) Object.assign(target, { stack: prepare(target, [call_site, call_site, call_site]) });
+  },
+});
 
-// QuickJS has these methods, but no locales.
-for (const [prototype, names] of /** @type {[object, string[]][]} */ ([
-  [Date.prototype, ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString']], [Number.prototype, ['toLocaleString']],
-])) {
-  for (const name of names) {
-    const value = () => refuse(`${name}, which needs a locale`, 'define that method in the option setup of the test file');
-    Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
+/** @type {[object, string[]][]} QuickJS has these methods, but no locales. */
+const locale_methods = [[Date.prototype, ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString']], [Number.prototype, ['toLocaleString']]];
+
+/** @param {(value: any, name: string) => string} format */
+function define_locale_methods(format) {
+  for (const [prototype, names] of locale_methods) {
+    for (const name of names)
+      Object.defineProperty(prototype, name, { value() { return format(this, name); }, writable: true, configurable: true });
   }
+}
+export const locale_advice = 'if it only formats a text, set plainFormats: true in the test file';
+define_locale_methods((value, name) => refuse(`${name}, which needs a locale`, locale_advice));
+
+// The option plainFormats: a number or a time is written in the same way for any locale and options.
+export function use_plain_formats() {
+  const format = (/** @type {any} */ value) => value instanceof Date ? value.toISOString() : String(value);
+  define_locale_methods(format);
+  const formatter = function () { return with_others_unsupported('Intl', { format: (/** @type {unknown} */ value = new Date()) => format(value) }); };
+  Object.assign(globalThis, { Intl: with_others_unsupported('Intl', { NumberFormat: formatter, DateTimeFormat: formatter }) });
 }

@@ -1,6 +1,6 @@
 // The process's connection to the simulator (core/script/parts/app/process_node.js).
 //
-// Events:    { request, event, now, seed, explains }   { call, result }   { call, failure }   { timer }
+// Events:    { request, number, now, seed, explains }   { call, result }   { call, failure }   { timer }
 // Commands:  { call, to, message, fields, transaction }   { timer, delay_ms }   { cancel }
 //            { respond, response }   { log }   { refusal }
 
@@ -8,9 +8,13 @@
 /**
  * @typedef {object} ActiveRequest
  * @property {Headers} [headers]
- * @property {boolean} has_failed_call  a call has timed out, or its transaction was aborted
+ * @property {Record<string, any>} [user]  who is signed in
+ * @property {Set<string>} failed_calls  the effects that have timed out, or "" for a call to a store
  * @property {(() => unknown)[]} after  to run after the response
- * @property {{ error?: string, written: string[], misses: object[], updates: object[], effects?: boolean }} report  for a verdict "not tested"
+ * @property {Report} report  for a verdict "not tested", and for the gaps of other verdicts
+ */
+/**
+ * @typedef {{ error?: string, written: string[], misses: object[], updates: object[], assumptions: string[], effects?: boolean }} Report
  */
 
 export const start_ms = 1_767_225_600_000;  // usual_start_date_ms in core/run/setup.h
@@ -23,7 +27,7 @@ export const host = {
   active: new Set(),
   /** @type {object[]} */
   commands: [],
-  /** @type {Map<number, { settle: (event: any) => void, request: ActiveRequest | null }>} */
+  /** @type {Map<number, { settle: (event: any) => void, request: ActiveRequest | null, action: string }>} */
   calls: new Map(),
   /** @type {string | null} */
   refusal: null,
@@ -53,29 +57,81 @@ export function site_of(method, stack = new Error().stack ?? '') {
 }
 
 /**
+ * Where something has gone wrong, as the beginning of a message.
+ * @param {string} [stack]
+ */
+export function place_of(stack = new Error().stack ?? '') {
+  /** @type {[number, string][]} */
+  const starts = Reflect.get(globalThis, 'netsplitPackages') ?? [];
+  const [name] = [...stack.matchAll(/process\.js:(\d+):/g)].flatMap(([, line]) => starts.findLast(([start]) => start <= Number(line))?.[1] || []);
+  const place = [site_of('', stack)?.place, name && `in the package ${name}`].filter(Boolean).join(', ');
+  return place && `${place}: `;
+}
+
+/**
  * Ends the test, even if the code catches the error.
  * @param {string} what
  * @param {string} advice
  * @param {Site} [site]
  * @returns {never}
  */
-export function refuse(what, advice, site = site_of()) {
-  host.refusal ??= `${site ? `${site.place}: ` : ''}Netsplit does not support ${what}; ${advice}`;
+export function refuse(what, advice, site) {
+  host.refusal ??= `${site?.place ? `${site.place}: ` : site_of() ? `${site_of()?.place}: ` : place_of()}Netsplit does not support ${what}; ${advice}`;
   throw new Error(host.refusal);
+}
+
+/** @type {Map<string, (Site | undefined)[]>} By client and command. */
+const unsent_calls = new Map();
+
+// A client sends a command later than the user's code calls it, so platform.mjs makes it call this
+// with the method that queues the command.
+Object.assign(globalThis, {
+  /** @type {(prototype: any, method: string, name_of: (self: any, ...given: any[]) => string) => void} */
+  netsplitTraceCalls(prototype, method, name_of) {
+    const original = prototype[method];
+    if (!original) return;
+    prototype[method] = function (/** @type {unknown[]} */ ...given) {
+      const name = name_of(this, ...given).toLowerCase();
+      unsent_calls.set(name, [...unsent_calls.get(name) ?? [], site_of(name)]);
+      return original.apply(this, given);
+    };
+  },
+});
+
+/** @type {Map<string, Site | undefined>} */
+const latest_sites = new Map();
+
+/**
+ * The site of the oldest call that a client has queued under this name. A client's own retry has none.
+ * @param {string} name
+ * @param {string} [request]  identifies the request, so that a retry gets the site of the first attempt
+ */
+export function take_site(name, request = name) {
+  if (unsent_calls.get(name)?.length) latest_sites.set(request, unsent_calls.get(name)?.shift());
+  return latest_sites.get(request);
 }
 
 export const replace_advice = 'list the module that uses it under replace in the test file';
 
 /**
  * Stands for an object or function that may be imported, but not called.
- * @type {(name: string, advice?: string) => any}
+ * @param {string} name
+ * @param {string} [advice]
+ * @param {boolean} [has_instances]  `new` succeeds, as a client's constructor may run although no call uses the client
+ * @returns {any}
  */
-export const unsupported = (name, advice = replace_advice) => new Proxy(function () {}, {
+export const unsupported = (name, advice = replace_advice, has_instances = false) => new Proxy(function () {}, {
   apply: () => refuse(name, advice),
-  construct: () => refuse(name, advice),
+  construct: () => has_instances ? unsupported(name, advice) : refuse(name, advice),
   get: (target, key) => typeof key === 'symbol' || key in target || ['then', 'default', '__esModule'].includes(key)
-    ? Reflect.get(target, key) : unsupported(`${name}.${key}`, advice),
+    ? Reflect.get(target, key) : unsupported(has_instances || name.endsWith(')') ? name : `${name}.${key}`, advice, has_instances),
 });
+
+/** @type {(name: string, advice?: string, has_instances?: boolean) => any} */
+export function unsupported_module(...given) {
+  const whole = unsupported(...given);
+  return new Proxy(whole, { getPrototypeOf: () => whole });  // esbuild looks for named imports in the prototype
+}
 
 /**
  * Gives a module or an object an unsupported member for every name that it lacks.
@@ -94,7 +150,7 @@ export const with_others_unsupported = (name, members, advice) => Object.setProt
 export function shown(value, depth = 0) {
   if (value instanceof Error) return `${value.name}: ${value.message}`;
   if (typeof value === 'function') return '…';
-  if (typeof value === 'string') return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value);
+  if (typeof value === 'string') return JSON.stringify(shortened(value, 40));
   if (typeof value !== 'object' || value === null) return String(value);
   if (typeof value.toJSON === 'function') return JSON.stringify(value);
   if (depth > 3) return '…';
@@ -102,16 +158,20 @@ export function shown(value, depth = 0) {
   return `{ ${Object.entries(value).map(([name, one]) => `${name}: ${shown(one, depth + 1)}`).join(', ')} }`.replace('{  }', '{}');
 }
 
+/** @type {(text: string, length_max?: number) => string} */
+export const shortened = (text, length_max = 150) =>
+  text.length > length_max ? `${text.slice(0, length_max).replace(/[\ud800-\udbff]$/, '')}…` : text;
+
 /**
  * Sends a request to a part. The promise never rejects, and has the event that ends the call.
- * @param {{ to: string, message: string, fields: object, transaction?: number }} request
+ * @param {{ to: string, message: string, fields: Record<string, any>, transaction?: number }} request
  * @param {Site | undefined} site
  * @param {string} text  the arguments, as a finding shows them
  * @returns {Promise<{ call: number, result?: any, failure?: string }>}
  */
 export function call_part({ fields, ...request }, site, text) {
   const call = next_id();
-  const origin = { '_#at': site?.offset ?? 0, '_#as': [site?.callee || request.to, text.length > 150 ? `${text.slice(0, 150).replace(/[\ud800-\udbff]$/, '')}…` : text] };
+  const origin = { '_#at': site?.offset ?? 0, '_#as': [shortened(site?.callee || request.to), shortened(text)] };
   host.commands.push({ call, ...request, fields: { ...fields, ...origin } });
-  return new Promise((settle) => host.calls.set(call, { settle, request: host.request }));
+  return new Promise((settle) => host.calls.set(call, { settle, request: host.request, action: fields.action ?? '' }));
 }

@@ -1,18 +1,27 @@
 // The modules of Next.js that a route handler imports.
 
-import './http.js';
-import { host, refuse, unsupported, with_others_unsupported } from './host.js';
+import './fetch.js';
+import { host, refuse, with_others_unsupported } from './host.js';
 
-// A webhook's request has no cookies.
-const no_cookies = with_others_unsupported('cookies()', { get: () => undefined, has: () => false, getAll: () => [] });
+const ignore = () => {};
+
+/**
+ * No later request carries a cookie that the handler sets.
+ * @param {Headers} [headers]
+ */
+function cookies_of(headers) {
+  const all = [...(headers?.get('cookie') ?? '').matchAll(/([^=;\s]+)=([^;]*)/g)].map(([, name, value]) => ({ name, value: decodeURIComponent(value) }));
+  const get = (/** @type {string} */ name) => all.find((cookie) => cookie.name === name);
+  return { get, has: (/** @type {string} */ name) => Boolean(get(name)), getAll: () => all, set: ignore, delete: ignore };
+}
 
 export class NextRequest extends Request {
   get nextUrl() { return new URL(this.url); }
-  get cookies() { return no_cookies; }
+  get cookies() { return cookies_of(this.headers); }
 }
 
 class NextResponse extends Response {
-  get cookies() { return unsupported('NextResponse.cookies'); }
+  get cookies() { return cookies_of(); }
 }
 
 /** @param {string} name */
@@ -34,7 +43,10 @@ const after = (/** @type {any} */ task) => void current_request('after').after.p
 /** @type {Record<string, object>} */
 const modules = {
   'next/server': { NextRequest, NextResponse, after, unstable_after: after },
-  'next/headers': { headers: () => value_or_promise(current_request('headers').headers), cookies: () => value_or_promise(no_cookies) },
+  'next/headers': {
+    headers: () => value_or_promise(current_request('headers').headers),
+    cookies: () => value_or_promise(cookies_of(current_request('cookies').headers)),
+  },
   'next/cache': { revalidatePath() {}, revalidateTag() {}, unstable_noStore() {} },  // no page is cached here
 };
 

@@ -4,14 +4,16 @@
 import Decimal from 'decimal.js';
 import project from 'netsplit:data';
 import { shown, site_of, with_others_unsupported } from './host.js';
-import { execute, in_transaction } from './prisma_connection.js';
+import { execute, in_transaction } from './connection.js';
 import { unique_where_of, where_of } from './prisma_filters.js';
 import { aggregate, query_of, reads_relations, shaped } from './prisma_reads.js';
-import { defined_entries, errors, fail_not_found, invalid_query, nulls, refuse_query, Unsupported, unsupported_query } from './prisma_values.js';
+import {
+  defined_entries, errors, fail_not_found, invalid_query, nulls, refuse_query, throw_failure, Unsupported, unsupported_query,
+} from './prisma_values.js';
 import { atomic_upsert, create, create_many, find_row, update, update_many, upsert, writes_relations } from './prisma_writes.js';
 
 /** @typedef {import('../prisma_schema.mjs').Model} Model */
-/** @typedef {import('./prisma_connection.js').Scope} Scope */
+/** @typedef {import('./connection.js').Scope} Scope */
 /** @typedef {Record<string, any>} Row */
 /** @typedef {(scope: Scope, model: Model, options: Row) => Promise<any>} Operation */
 
@@ -95,7 +97,7 @@ function lazy_query(model, method, options, own_transaction) {
     try {
       const [unknown] = given.find(([name]) => !accepted.includes(name)) ?? [];
       if (unknown) (['limit', 'select'].includes(unknown) ? unsupported_query : invalid_query)(`the argument ${unknown} of ${method}`);
-      return await operation({ site, text, sent: { count: 0 }, transaction }, model, options);
+      return await operation({ site, text, sent: { count: 0 }, transaction, throw_failure }, model, options);
     } catch (error) {
       throw error instanceof Unsupported ? refuse_query(error.message, site) : error;
     }
@@ -136,7 +138,7 @@ class PrismaClient {
 
   /** @type {(work: any, options?: Row) => Promise<unknown>} */
   $transaction(work, { isolationLevel = this._isolation } = {}) {
-    const scope = { site: site_of('$transaction'), text: '', sent: { count: 0 } };
+    const scope = { site: site_of('$transaction'), text: '', sent: { count: 0 }, throw_failure };
     return in_transaction(scope, async ({ transaction }) => {
       if (typeof work === 'function') return work({ ...delegates(transaction), ...unsupported_methods });
       const results = [];

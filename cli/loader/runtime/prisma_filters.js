@@ -86,6 +86,6 @@ export const unique_where_of = (model, where) => keys_in(model, where).length > 
 /** @type {(model: Model, order_by: any) => [string, number][]} */
 export const order_of = (model, order_by = []) => [order_by].flat().flatMap(defined_entries).map(([name, direction]) => {
   const { type, relation } = field_of(model, name);
-  if (relation || type in project.enums || typeof direction !== 'string') unsupported_query(`this orderBy on ${name}`);
-  return [name, direction === 'desc' ? -1 : 1];
+  if (relation || typeof direction !== 'string') unsupported_query(`this orderBy on ${name}`);
+  return [name, direction === 'desc' ? -1 : 1, ...type in project.enums ? [direction === 'desc', project.enums[type]] : []];
 });

@@ -1,12 +1,12 @@
 // Prisma's queries, and the shape of their results. Each related model takes one more statement.
 
 import Decimal from 'decimal.js';
-import { execute } from './prisma_connection.js';
+import { execute } from './connection.js';
 import { order_of, relation_of, where_of } from './prisma_filters.js';
 import { defined_entries, field_of, from_stored, unsupported_query } from './prisma_values.js';
 
 /** @typedef {import('../prisma_schema.mjs').Model} Model */
-/** @typedef {import('./prisma_connection.js').Scope} Scope */
+/** @typedef {import('./connection.js').Scope} Scope */
 /** @typedef {Record<string, any>} Row */
 
 /** @type {(columns: string[], row: Row) => unknown[]} */

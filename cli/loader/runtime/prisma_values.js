@@ -46,9 +46,25 @@ export function fail(code, message, meta) { throw new errors.PrismaClientKnownRe
 export const fail_not_found = ({ name }) =>
   fail('P2025', 'An operation failed because it depends on one or more records that were required but not found.', { modelName: name });
 
+/** @type {(failure: string, table?: string) => never} */
+export function throw_failure(failure, table) {
+  const [kind, detail = ''] = failure.split(': ');
+  const fields = detail.split(',');
+  switch (kind) {
+    case 'duplicate key': return fail('P2002', `Unique constraint failed on the fields: (${fields.map((name) => `\`${name}\``)})`, { modelName: table, target: fields });
+    case 'foreign key': return fail('P2003', `Foreign key constraint violated on the fields: (${fields})`, { modelName: table });
+    case 'deadlock':
+    case 'serialization failure': return fail('P2034', 'Transaction failed due to a write conflict or a deadlock. Please retry your transaction');
+    case 'aborted': return fail('P2028', 'Transaction API error: Transaction already closed.');
+    case 'timeout': return fail('P1017', 'Server has closed the connection.');
+    case 'invalid statement': return unsupported_query(detail);
+    default: throw new errors.PrismaClientUnknownRequestError(failure);
+  }
+}
+
 /** @type {(what: string, site?: import('./host.js').Site) => never} */
 export const refuse_query = (what, site) =>
-  refuse(`${what} in Prisma`, 'move it into a module of its own, and list that module under replace in the test file', site);
+  refuse(`${/Raw/.test(what) ? `SQL text (${what})` : what} in Prisma`, 'move it into a module of its own, and list that module under replace in the test file', site);
 
 export const nulls = { DbNull: { toJSON: () => 'DbNull' }, JsonNull: { toJSON: () => 'JsonNull' }, AnyNull: { toJSON: () => 'AnyNull' } };
 

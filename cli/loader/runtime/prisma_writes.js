@@ -1,6 +1,6 @@
 // Prisma's writes, including the nested ones. The functions here return stored rows.
 
-import { execute } from './prisma_connection.js';
+import { execute } from './connection.js';
 import { keys_in, relation_of, unique_where_of, where_of } from './prisma_filters.js';
 import { values_of } from './prisma_reads.js';
 import {
@@ -8,7 +8,7 @@ import {
 } from './prisma_values.js';
 
 /** @typedef {import('../prisma_schema.mjs').Model} Model */
-/** @typedef {import('./prisma_connection.js').Scope} Scope */
+/** @typedef {import('./connection.js').Scope} Scope */
 /** @typedef {Record<string, any>} Row */
 /** @typedef {any[]} Expression */
 

@@ -1,86 +1,71 @@
 // The entry points that core/script/interpreter/process.cpp calls: each event is one call of
 // receive(), then the promise jobs, and then finish().
 
-import { process } from './globals.js';
-import project from 'netsplit:data';
-import { node_crypto } from './crypto.js';
+import { locale_advice, process, use_plain_formats } from './globals.js';
 import { fire_timer, has_timer_of, run_immediate, seed_random, update_timers } from './determinism.js';
-import { host, refuse, replace_advice, shown, site_of } from './host.js';
-import { NextRequest } from './next.js';
+import { call_handler, load_routes } from './handlers.js';
+import { host, place_of, replace_advice, shortened, shown, site_of } from './host.js';
+import { incoming_request } from './incoming.js';
 import { test } from './replacements.js';
 
 /** @typedef {import('./host.js').ActiveRequest} ActiveRequest */
 
-const missing_globals = /^'(Intl|AbortController|AbortSignal|Blob|File|FormData|\w+Stream|Event|EventTarget|WebAssembly|WebSocket|MessageChannel|navigator|__dirname|__filename|Iterator)' is not defined$/;
+const missing_globals = /^'(Intl|Blob|File|FormData|\w+Stream|Event|EventTarget|WebAssembly|MessageChannel|navigator|Iterator)' is not defined$/;
 const ticks_of_idle_process = 3;
+const body_length_max = 400;  // of a response, in the simulator's state
 
 /** @type {Error[]} The engine's own errors, whether or not the code has caught them. */
 const engine_errors = [];
 Object.assign(globalThis, { netsplitErrors: engine_errors });
 
-/** @type {{ request: ActiveRequest, number: number, status: number, explains: boolean }[]} */
+/** @type {{ request: ActiveRequest, id: number, status: number, body: string, explains: boolean }[]} */
 const responses = [];
-/** @type {any} */
-let route;
+/** @type {Promise<void> | undefined} */
+let loading;
 
-function load() {
+async function load() {
   require('netsplit:test');
   Object.assign(process.env, test.options.env);
-  test.options.setup?.();
+  if (test.options.plainFormats) use_plain_formats();
   host.is_loading = true;
-  route = require('netsplit:route');
+  try {
+    await load_routes(test.options.setup);
+  } catch (error) {
+    host.refusal ??= `${place_of(/** @type {Error} */ (error)?.stack ?? '')}loading the route throws ${shown(error)}; check env and replace in the test file`;
+  }
   host.is_loading = false;
 }
 
-export function preload() {
-  load();
-  return host.depends_on_request ? '' : 'reusable';
-}
+export function preload() { loading = load(); }
 
-/** @param {number} number  of the event */
-function signed_request(number) {
-  const body = JSON.stringify(project.stripe.events[number - 1]);
-  const secret = Object.values(test.options.env).find((value) => value.startsWith('whsec_'));
-  const time_s = Math.floor(host.now_ms / 1000);
-  const signature = node_crypto.createHmac('sha256', secret).update(`${time_s}.${body}`, 'utf8').digest('hex');
-  const headers = { 'content-type': 'application/json; charset=utf-8', host: 'example.com', 'stripe-signature': `t=${time_s},v1=${signature}` };
-  return new NextRequest(`https://example.com${project.url}`, { method: 'POST', headers, body });
-}
+export const loading_state = () => host.depends_on_request ? '' : 'reusable';
 
-/** @type {(event: number, request: ActiveRequest) => Promise<number>} */
-async function status_of(event, request) {
+/** @type {(number: number, request: ActiveRequest) => Promise<{ status: number, body: string }>} */
+async function response_to(number, request) {
+  await (loading ??= load());
   try {
-    if (!route) load();
+    host.request = request;
+    const response = await call_handler(await incoming_request(number, request));
+    if (response.status >= 400) request.report.error ??= response.body;
+    return response;
   } catch (error) {
-    host.refusal ??= `${site_of('', /** @type {Error} */ (error)?.stack)?.place ?? 'the project'}: loading the route throws ${shown(error)}; check env and replace in the test file`;
-    return 0;
-  }
-  try {
-    if (typeof route.POST !== 'function') refuse('a route without the export POST', 'name a route of the app router of Next.js');
-    const incoming = signed_request(event);
-    request.headers = incoming.headers;
-    const response = await route.POST(incoming, { params: Promise.resolve({}) });
-    if (!(response instanceof Response)) throw new Error('the handler returns no Response');
-    if (!response.ok) request.report.error ??= await response.text();
-    return response.status;
-  } catch (error) {
-    console.error(error);  // as Next.js does
-    request.report.error = [site_of('', /** @type {Error} */ (error)?.stack)?.place, shown(error)].filter(Boolean).join(': ');
-    return 500;
+    console.error(error);  // as the frameworks do
+    request.report.error = place_of(/** @type {Error} */ (error)?.stack ?? '') + shown(error);
+    return { status: 500, body: '' };
   }
 }
 
-/** @param {{ request: number, event: number, now: number, seed: number, explains: boolean }} event */
-async function serve({ request: number, event, now, seed, explains }) {
+/** @param {{ request: number, number: number, now: number, seed: number, explains: boolean }} event */
+async function serve({ request: id, number, now, seed, explains }) {
   /** @type {ActiveRequest} */
-  const request = { has_failed_call: false, after: [], report: { written: [], misses: [], updates: [] } };
+  const request = { failed_calls: new Set(), after: [], report: { written: [], misses: [], updates: [], assumptions: [] } };
   host.now_ms = Math.max(host.now_ms, now);
   seed_random(seed);
   host.active.add(host.request = request);
-  const status = await status_of(event, request);
+  const response = await response_to(number, request);
   host.active.delete(request);
   for (const task of request.after) setImmediate(task);
-  responses.push({ request, number, status, explains });
+  responses.push({ request, id, explains, ...response });
 }
 
 /** @param {string} text */
@@ -92,8 +77,8 @@ export function receive(text) {
   const call = host.calls.get(event.call);
   if (!call) return;
   host.calls.delete(event.call);
-  host.request = call.request;
-  if (call.request && ['timeout', 'aborted', 'deadlock', 'serialization failure'].includes(event.failure)) call.request.has_failed_call = true;
+  host.request = call.request ?? host.request;
+  if (['timeout', 'aborted', 'deadlock', 'serialization failure'].includes(event.failure)) host.request?.failed_calls.add(call.action);
   call.settle(event);
 }
 
@@ -103,7 +88,8 @@ function examine_errors(limit) {
     const place = site_of('', stack)?.place;
     const at = place ? `${place}: ` : '';
     const global = missing_globals.exec(message)?.[1];
-    if (global) host.refusal ??= `${at}Netsplit does not support ${global}; define it in the option setup of the test file, or ${replace_advice}`;
+    const advice = global === 'Intl' ? locale_advice : 'define it in the option setup of the test file';
+    if (global) host.refusal ??= `${at}Netsplit does not support ${global}; ${advice}, or ${replace_advice}`;
     else if (message === 'stack overflow') host.refusal ??= `${at}calls are nested more than 200 deep; look for an endless recursion, or ${replace_advice}`;
     else if (message === 'interrupted' && limit === 'steps') host.refusal = `${at}the code takes more than 10 million steps without waiting; look for an endless loop`;
     else if (place && host.request) host.request.report.error ??= `${at}${name}: ${message}`;
@@ -125,10 +111,15 @@ export function finish(limit) {
     console.error(error);
     return '';
   }
-  for (const { request, number, status, explains } of responses.splice(0)) {
-    const is_unfinished = has_timer_of(request) || [...host.calls.values()].some((call) => call.request === request);
-    const report = explains ? { ...request.report, effects: request.report.effects || is_unfinished } : undefined;
-    host.commands.push({ respond: number, response: { status, _is_disturbed: request.has_failed_call || is_unfinished, _report: report } });
+  for (const { request, id, status, body, explains } of responses.splice(0)) {
+    const unfinished = [...host.calls.values()].filter((call) => call.request === request).map(({ action }) => action);
+    if (has_timer_of(request)) unfinished.push('');
+    const response = {
+      status, _body: test.options.requests && shortened(body, body_length_max),
+      _disturbed: [...new Set([...request.failed_calls, ...unfinished])].sort(),
+      _report: explains ? { ...request.report, effects: request.report.effects || unfinished.length > 0 } : undefined,
+    };
+    host.commands.push({ respond: id, response });
   }
   update_timers(test.options.process === 'long-lived' ? ticks_of_idle_process : 0);
   return JSON.stringify(host.commands.splice(0));

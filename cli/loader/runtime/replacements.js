@@ -1,6 +1,7 @@
 // "netsplit/app" as the process sees it, and the modules that the test file replaces. Each call of a
 // replacement that returns a promise is an effect in the simulator, and can fail like any other call.
 
+import { node_crypto } from './crypto.js';
 import { call_part, host, shown, site_of, with_others_unsupported } from './host.js';
 
 /** @type {{ options: Record<string, any> }} */
@@ -11,6 +12,13 @@ export function webhook(options) {
   test.options = options;
   return {};
 }
+
+export const endpoint = webhook;
+
+export const signedInUser = () => host.request?.user ?? null;
+
+/** @type {(hash: string, secret: unknown, text: string, encoding?: string) => string} */
+export const hmac = (hash, secret, text, encoding = 'hex') => node_crypto.createHmac(hash, secret).update(text).digest(encoding);
 
 /** @type {WeakMap<object, unknown>} */
 const stub_results = new WeakMap();

@@ -1,5 +1,6 @@
-// Converts the values of Prisma's types to those of the simulated database: a time is an ISO string, JSON
-// is a string with the key order of jsonb, and a number that is no integer is { decimal: "1.5" }.
+// Converts the values of a schema's types to those of the simulated database: a time is an ISO string,
+// JSON is a string with the key order of jsonb, and a number that is no integer is { decimal: "1.5" }.
+// A column of the type Any holds an object or an array as { json: "…" }.
 
 /** @typedef {import('../prisma_schema.mjs').Field} Field */
 /** @typedef {{ invalid: (why: string) => never, unsupported: (why: string) => never }} Failures */
@@ -37,6 +38,7 @@ export function stored_value(field, enums, value, failures) {
   }
   if (value === null && (is_optional || type !== 'Json')) return is_optional ? null : invalid('must not be null');
   switch (type) {
+    case 'Any': return typeof value === 'object' ? { json: jsonb(value) } : typeof value === 'number' ? stored_number(value) : value;
     case 'String': return require(typeof value === 'string');
     case 'Boolean': return require(typeof value === 'boolean');
     case 'Float': return stored_number(require(Number.isFinite(value)));
@@ -50,3 +52,13 @@ export function stored_value(field, enums, value, failures) {
     default: return type in enums ? require(enums[type].includes(value)) : unsupported(`has the type ${type}`);
   }
 }
+
+/** @type {(name: string) => import('../prisma_schema.mjs').Model} A table that no schema declares. */
+export const untyped_table = (name) => ({
+  name, client_name: name, is_untyped: true, keys: { [`${name}_pkey`]: ['id'] }, primary_key: ['id'],
+  assumptions: [`${name} is in no schema, so it has no constraint but a unique id`],
+  fields: {
+    id: { type: 'Any', is_list: false, is_optional: false, scale: null, default: { call: 'uuid' } },
+    created_at: { type: 'DateTime', is_list: false, is_optional: true, scale: 0, default: { call: 'now' } },
+  },
+});

@@ -1,33 +1,17 @@
 // Stripe's API. A retrieval returns the object as it is when the simulated Stripe gets the request.
 
 import project from 'netsplit:data';
-import { call_part, host, refuse, shown, site_of } from './host.js';
+import { call_part, host, refuse, shown, take_site } from './host.js';
 import { test } from './replacements.js';
 
 /** @typedef {Record<string, any>} StripeObject */
+/** @typedef {import('./host.js').Site} Site */
 
 /** @type {Record<string, string>} */
 const kinds = {
   'checkout/sessions': 'checkout.session', subscriptions: 'subscription', invoices: 'invoice', payment_intents: 'payment_intent',
   charges: 'charge', customers: 'customer', products: 'product', prices: 'price',
 };
-
-/** @type {(import('./host.js').Site | undefined)[]} The client's calls that have not yet sent their requests. */
-const unsent = [];
-/** @type {Map<string, import('./host.js').Site | undefined>} For retries, by method and path. */
-const sites = new Map();
-
-// bundle.mjs makes the client call this with the prototype of its resources.
-Object.assign(globalThis, {
-  netsplitTraceCalls(/** @type {any} */ prototype) {
-    const original = prototype._makeRequest;
-    if (!original) return;
-    prototype._makeRequest = function (/** @type {unknown[]} */ ...given) {
-      unsent.push(site_of());
-      return original.apply(this, given);
-    };
-  },
-});
 
 /** @type {(value: any, path: string[], state: StripeObject) => any} */
 function expanded(value, path, state) {
@@ -39,7 +23,7 @@ function expanded(value, path, state) {
 /** @param {string} route */
 const response_advice = (route) => `give its response in the test file, as in responses: { "${route}": { id: "…" } }`;
 
-/** @type {(object: StripeObject, update: [string, string], site?: import('./host.js').Site) => StripeObject} */
+/** @type {(object: StripeObject, update: [string, string], site?: Site) => StripeObject} */
 function updated(object, [route, body], site) {
   const is_direct = route.endsWith(`/${object.id}`);
   if (is_direct && route.startsWith('DELETE') && object.object === 'subscription') return { ...object, status: 'canceled' };
@@ -49,8 +33,8 @@ function updated(object, [route, body], site) {
   return { ...object, metadata: { ...object.metadata, ...Object.fromEntries(changes) } };
 }
 
-/** @type {(kind: string, id: string | undefined, url: URL, state: StripeObject) => StripeObject | undefined} */
-function retrieved(kind, id, url, state) {
+/** @type {(kind: string, id: string | undefined, url: URL, state: StripeObject, site?: Site) => StripeObject | undefined} */
+function retrieved(kind, id, url, state, site) {
   const parameters = [...url.searchParams];
   const paths = parameters.filter(([name]) => name.startsWith('expand')).map(([, path]) => path.split('.'));
   const all = Object.values(state).filter(({ object }) => object === kind);
@@ -60,7 +44,7 @@ function retrieved(kind, id, url, state) {
     const status = url.searchParams.get('status');
     const filters = parameters.filter(([name, value]) => !/^(limit$|expand)/.test(name) && value !== 'all');
     const [unknown] = filters.find(([name]) => typeof all[0][name] !== 'string' && typeof all[0][name] !== 'boolean') ?? [];
-    if (unknown) refuse(`the filter ${unknown} of a list in Stripe`, response_advice(`GET ${url.pathname}`), sites.get(`GET ${url.pathname}`));
+    if (unknown) refuse(`the filter ${unknown} of a list in Stripe`, response_advice(`GET ${url.pathname}`), site);
     const data = all.filter((one) => filters.every(([name, value]) => String(one[name]) === value) && (status || kind !== 'subscription' || one.status !== 'canceled'));
     found = { object: 'list', data: data.slice(0, Number(url.searchParams.get('limit') ?? 10)), has_more: false, url: url.pathname };
   } else if (found && url.pathname.endsWith('/line_items')) {
@@ -71,14 +55,14 @@ function retrieved(kind, id, url, state) {
   return found && paths.reduce((object, path) => expanded(object, path, state), found);
 }
 
-/** @type {(status: number, body: unknown) => { status: number, body: string }} */
-const json = (status, body) => ({ status, body: JSON.stringify(body) });
+/** @type {(status: number, body: unknown) => Response} */
+const json = (status, body) => Response.json(body, { status });
 
-/** @type {(method: string, url: URL, key: string | null, body: string) => Promise<{ status: number, body: string }>} */
-export async function stripe_response(method, url, key, body) {
+/** @type {import('./network.js').Service} */
+export async function stripe_response({ method, url, headers, body, site: own_site }) {
   const route = `${method} ${url.pathname}`;
-  if (unsent.length > 0) sites.set(route, unsent.shift());
-  const site = sites.get(route) ?? site_of();
+  const site = own_site ?? take_site('stripe', route);
+  const key = headers.get('idempotency-key');
   const [, collection, id] = /^\/v1\/((?:checkout\/)?\w+)(?:\/(?!search$)([^/]+)(?:\/line_items)?)?$/.exec(url.pathname) ?? [];
   const stated = test.options.responses?.[route];
   if (stated === undefined && (method !== 'GET' || !kinds[collection]))
@@ -93,7 +77,7 @@ export async function stripe_response(method, url, key, body) {
   if (stated !== undefined) return json(200, stated);
   const state = { ...project.stripe.states[result._version - 1] };
   for (const update of state[id] ? result._updates : []) state[id] = updated(state[id], update, site);
-  const found = retrieved(kinds[collection], id, url, state);
+  const found = retrieved(kinds[collection], id, url, state, site);
   if (found) return json(200, found);
   return json(404, { error: { type: 'invalid_request_error', code: 'resource_missing', message: `No such ${kinds[collection]}: '${id}'` } });
 }

@@ -42,6 +42,7 @@ std::string outcome_of_run(const Setup& setup, std::size_t property) {
   auto& run = static_cast<ScriptSession&>(*made.value());
   while (run.steps() < reference_steps_max && run.step_unrecorded()) {
   }
+  if (run.steps() >= reference_steps_max) return "a run without faults does not end";
   const Verdict errors = run.judge_now(run.script().declaration().properties.size());
   return errors.holds ? run.judge_now(property).why : errors.why;
 }

@@ -1,7 +1,7 @@
 // The reference runs of asIfOnce(): a design's requests, one at a time and without faults.
 //
 // A property asks for a run by a key such as "early 0:1 0:2". The first word is the variant, which
-// parts/as_if_once.js explains, and each pair is a node's number and the value of its request.
+// parts/outcomes.js explains, and each pair is a node's number and the value of its request.
 #pragma once
 
 #include <cstddef>

@@ -76,7 +76,10 @@ Machine::Machine(std::string_view source)
   has_node_semantics = netsplit::has_node_semantics(given.code);
   properties_see_insertion_order = given.code.ends_with(node_properties_line);
   project = project_line(source, "project");
-  if (!project.empty()) process = Process::of(project_line(source, "process"));
+  if (!project.empty()) {
+    process = Process::of(project_line(source, "process"));
+    names_.keep_spelling();
+  }
   if (has_node_semantics) values_.keep_everything();
   if (source_.has_import()) names_.add_all(SourceText(part_fields));
   names_.add_all(source_);

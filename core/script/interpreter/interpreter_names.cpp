@@ -51,7 +51,7 @@ const FieldName& FieldNames::add(JSAtom atom, std::string_view text, std::uint32
   name.atom = atom;
   name.place = place;
   name.text = text;
-  name.packed = place == not_in_source ? std::string(text) : packed_name(text);
+  name.packed = place == not_in_source || keeps_spelling_ ? std::string(text) : packed_name(text);
   ByteWriter writer;
   writer.text(name.packed);
   name.bytes = std::move(writer.bytes);

@@ -30,6 +30,8 @@ class FieldNames {
   ~FieldNames();
   FieldNames(const FieldNames&) = delete;
 
+  // A project's tables may have both user_id and userId. Call this before any name is added.
+  void keep_spelling() { keeps_spelling_ = true; }
   void add_all(const SourceText& source);
   // What is packed as `packed` is `name` in the script ("work_us", "work").
   void add_alias(std::string_view packed, std::string_view name);
@@ -56,6 +58,7 @@ class FieldNames {
   std::array<const FieldName*, 512> recent_{};  // of those, by the atom's last bits
   std::unordered_map<std::string_view, const FieldName*> by_packed_;
   std::size_t kept_ = 0;
+  bool keeps_spelling_ = false;
 };
 
 // "nextToken" becomes "next_token"; what begins with a capital letter stays.

@@ -151,8 +151,10 @@ Status Process::load() {
   };
   std::string heap = snapshot();
   begin_turn();
-  const Result<std::string> loading = call("preload", {});
-  const bool is_reusable = loading && loading.value() == "reusable" &&
+  const bool has_begun = call("preload", {}).ok();
+  run_promise_jobs();
+  const Result<std::string> state = call("loading_state", {});
+  const bool is_reusable = has_begun && state && state.value() == "reusable" &&
                            interrupts_ <= process_interrupts_max &&
                            quickjs_take_unsupported_power() == 0;
   initial_heap_ = is_reusable ? snapshot() : std::move(heap);
@@ -166,15 +168,19 @@ void Process::begin_turn() {
   interrupts_ = 0;
 }
 
+void Process::run_promise_jobs() {
+  JSContext* job_context = nullptr;
+  while (interrupts_ <= process_interrupts_max &&
+         JS_ExecutePendingJob(JS_GetRuntime(context_), &job_context) != 0) {
+  }
+}
+
 // `finish` returns nothing while it has callbacks to run after the promise jobs.
 Result<std::string> Process::deliver(const std::string& event) {
   begin_turn();
   Result<std::string> commands = call("receive", event);
   while (!arena_.is_exhausted()) {
-    JSContext* job_context = nullptr;
-    while (interrupts_ <= process_interrupts_max &&
-           JS_ExecutePendingJob(JS_GetRuntime(context_), &job_context) != 0) {
-    }
+    run_promise_jobs();
     const bool is_endless = interrupts_ > process_interrupts_max;
     const char* limit = is_endless ? "steps" : quickjs_take_unsupported_power() != 0 ? "power" : "";
     if (is_endless) begin_turn();

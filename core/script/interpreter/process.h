@@ -43,6 +43,7 @@ class Process {
   Result<std::string> deliver(const std::string& event);
   Result<std::string> call(const char* function, const std::string& argument);
   void begin_turn();
+  void run_promise_jobs();
   Error failure();
   static JSValue cached_digest(JSContext* context, JSValueConst, int, JSValueConst* given);
   static int interrupt(JSRuntime* runtime, void* process);

@@ -9,6 +9,9 @@ const calls_max = 5;
 /** @type {(world: World) => [string, any][]} */
 const named_nodes = (world) => Object.values(world.parts).flat().map((node) => [node.name, node]);
 
+/** @param {object} node */
+const is_client = (node) => "confirmed" in node && "submit" in node;
+
 // The rows of the databases, the effects of the providers, and the results of the confirmed calls.
 /** @type {(world: World) => Outcome} */
 const outcome_of = (world) => {
@@ -19,7 +22,7 @@ const outcome_of = (world) => {
       for (const table of node.disk.tables.keys()) places[`${name}.${table}`] = node.storedRows(table);
     } else if ("effects" in node && "Perform" in node) {
       for (const { action, ...effect } of node.effects) (places[`${name}.${action}()`] ??= []).push(effect);
-    } else if ("confirmed" in node && "submit" in node) {
+    } else if (is_client(node)) {
       places[`${name}.results`] = node.confirmed.map((/** @type {number} */ id) => {
         const result = node.results[id] ?? null;
         return { ...typeof result === "object" && !Array.isArray(result) ? result : { result }, call: id };
@@ -31,7 +34,7 @@ const outcome_of = (world) => {
 
 /** @type {(world: World) => ClientCall[]} */
 const calls_of = (world) => named_nodes(world).flatMap(([, node]) =>
-  !("confirmed" in node && "submit" in node) ? []
+  !is_client(node) ? []
     : [...new Set([...node.confirmed, ...node.refused, ...node.unknown])].sort((a, b) => a - b)
       .map((value) => ({ request: [node.id, value], is_confirmed: node.confirmed.includes(value) })));
 
@@ -55,10 +58,11 @@ export const asIfOnce = (options) => {
     const calls = calls_of(world);
     if (calls.length > calls_max)
       throw new TypeError(`asIfOnce tries every order of the calls, so it allows at most ${calls_max} calls`);
-    const is_result = (/** @type {string} */ place) => place.endsWith(".results");
+    const clients = named_nodes(world).filter(([, node]) => is_client(node)).map(([name]) => `${name}.results`);
+    const is_result = (/** @type {string} */ place) => clients.includes(place);
     noteSelector(subject, Object.entries(places).some(([place, list]) => !is_result(place) && list.length > 0));
     const { major, minor } = JSON.parse(netsplitHost.remembered(JSON.stringify([given, calls, places]), () => {
-      const found = compare_with_references(JSON.parse(JSON.stringify(places)), orders_of(calls), rules);
+      const found = compare_with_references(JSON.parse(JSON.stringify(places)), orders_of(calls), { ...rules, is_result });
       return JSON.stringify(found);
     }));
     for (const place of minor) netsplitHost.remark(remarks.minor, place);

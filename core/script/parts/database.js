@@ -28,7 +28,7 @@ import { TableStore } from "./tables.js";
  */
 
 /** @type {(table: string, id: Key) => string} */
-const row_lock = (table, id) => JSON.stringify([table, id]);
+export const row_lock = (table, id) => JSON.stringify([table, id]);
 /** @type {(table: string, id: Key) => (write: Write) => boolean} */
 const is_row = (table, id) => (write) => write.table === table && write.id === id;
 

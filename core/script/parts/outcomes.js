@@ -18,27 +18,31 @@ import { shown } from "./part.js";
  * @typedef {object} Rules
  * @property {Filter} is_ignored
  * @property {Filter} is_harmless  ignored or minor
+ * @property {(place: string) => boolean} is_result  it has the results of a client's calls
  * @property {number} clock_lead_s  by how much the run's clock may differ from a reference run's
  */
 
 // These are the numbers of Remark in core/search/threads/probe.h.
-export const remarks = { minor: 0, no_effect: 1, fresh_process: 2, long_lived_process: 3 };
+export const remarks = { minor: 0, no_effect: 1, fresh_process: 2, long_lived_process: 3, assumption: 4 };
 
 const late_s = 12 * 3600;
 const messaging_packages = /^@?(resend|nodemailer|sendgrid|postmark|mailgun|twilio|slack|posthog|sentry|segment)\b/;
 const messaging_calls = new RegExp("\\.(notify|log|track|capture)([A-Z]\\w*)?$|\\b(e?mail(er)?|logger|analytics)\\.(send|info|warn|error)$|" +
   "\\.send\\w*(Email|Mail|Sms|SMS|Notification|Message|Receipt|Confirmation|Alert)$");
+const messaging_requests = /^\w+ \S*\b(resend|sendgrid|postmarkapp|mailgun|brevo|twilio|slack|discord|telegram|posthog|sentry|segment)\.|\/send[-_]?[\w-]*(e?mail|sms|notification)/i;
+const unused_sessions = /^POST \/v1\/(checkout|billing_portal)\/sessions$/;
 const reading_calls = /\.(get|list|find|retrieve|read|auth|current|is|has|verify)(?!\w*(Or|And)[A-Z])([A-Z]\w*)?$/;
 const log_tables = /(\b|_)[lL]ogs?$|[a-z]Logs?$/;
 const ledger_tables = /credit|payment|transaction|balance|point|token|usage|wallet|ledger|billing|purchase|order|stock/i;
 const bookkeeping_tables = /(audit(_?trail|_?events?)?|notifications?|(webhook|stripe|processed)_?(events?|webhooks?))$/i;
 const bookkeeping_columns = /^last_?(stripe_?|webhook_?)?event/i;
 
-// A repeated email, an audit row or a column such as lastEventId differs even in correct code.
+// A repeated email, an audit row, a column such as lastEventId or the body of a response differs even in correct code.
 /** @type {Filter} */
 const has_minor_name = (place, column = "") => place.endsWith("()")
-  ? [messaging_packages, messaging_calls, reading_calls].some((pattern) => pattern.test(place.slice(0, -2)))
-  : (log_tables.test(place) && !ledger_tables.test(place)) || bookkeeping_tables.test(place) || bookkeeping_columns.test(column);
+  ? [messaging_packages, messaging_calls, messaging_requests, unused_sessions, reading_calls].some((pattern) => pattern.test(place.slice(0, -2)))
+  : (log_tables.test(place) && !ledger_tables.test(place)) || bookkeeping_tables.test(place) || bookkeeping_columns.test(column) ||
+    (/^request \d$/.test(place) && column === "body");
 
 // Any write changes this column, even one that changes nothing else.
 export const is_update_time = (column = "") => /^updated_?at$/i.test(column);
@@ -47,20 +51,27 @@ export const is_update_time = (column = "") => /^updated_?at$/i.test(column);
 export const rules_of = ({ ignore = [], strict = [] }) => {
   /** @type {(names: string[], place: string, column?: string) => boolean} */
   const lists = (names, place, column = "") =>
-    names.some((name) => `${place}.${column}.`.replace("()", "").startsWith(`${name.replace("()", "")}.`));
+    names.some((name) => `${place}.${column}.`.replace("()", "").startsWith(`${name.replace("()", "")}.`) ||
+      (place.endsWith("()") && place.includes(` ${name}`)) || (name === "body" && place.startsWith("request ") && column === name));
   /** @type {Filter} */
   const is_ignored = (place, column) => is_update_time(column) || lists(ignore, place, column);
   return {
     is_ignored,
     is_harmless: (place, column) => is_ignored(place, column) || (has_minor_name(place, column) && !lists(strict, place, column)),
+    is_result: () => false,
     clock_lead_s: late_s,
   };
 };
 
+const variants = ["early", "other", "late"];
+
 // Asks the engine for a reference run. Each request is the number of a node, and a value.
+/** @type {(variant: string, requests: number[][]) => string} */
+const reference_text = (variant, requests) => netsplitHost.referenceOutcome([variant, ...requests.map((one) => one.join(":"))].join(" "));
+
 /** @type {(variant: string, requests: number[][]) => any} */
 export const reference_run = (variant, requests) => {
-  const text = netsplitHost.referenceOutcome([variant, ...requests.map((one) => one.join(":"))].join(" "));
+  const text = reference_text(variant, requests);
   return text.startsWith("{") ? JSON.parse(text) : netsplitHost.refuse(text);
 };
 
@@ -76,7 +87,7 @@ const take_most_similar = (records, record) => {
 
 /** @type {(requests: number[][]) => Reference} */
 export const reference_for = (requests) => {
-  const [early, other, late] = ["early", "other", "late"].map((variant) =>
+  const [early, other, late] = variants.map((variant) =>
     /** @type {Outcome} */ (reference_run(variant, requests).places));
   return Object.fromEntries(Object.entries(early).map(([place, records]) => [place,
     records.map((values) => ({
@@ -121,9 +132,10 @@ class Comparison {
    * @param {Outcome} outcome
    * @param {Reference} reference
    * @param {Filter} skips
-   * @param {number} clock_lead_s
+   * @param {Rules} rules
    */
-  constructor(outcome, reference, skips, clock_lead_s) {
+  constructor(outcome, reference, skips, { clock_lead_s, is_result }) {
+    this.is_result = is_result;
     this.clock_lead_s = clock_lead_s;
     this.outcome = outcome;
     this.reference = reference;
@@ -173,7 +185,7 @@ class Comparison {
   differences(place) {
     const { extra, missing } = this.unmatched(place);
     // A client that got no response has no result, although its call may have taken effect.
-    const found = missing.filter(({ values }) => !place.endsWith(".results") || extra.some(({ call }) => call === values.call)).flatMap((expected) => {
+    const found = missing.filter(({ values }) => !this.is_result(place) || extra.some(({ call }) => call === values.call)).flatMap((expected) => {
       const candidates = extra.filter(({ id }) => id === expected.values.id || is_generated(expected, "id"));
       const record = take_most_similar(candidates, expected.values);
       if (!record) return lacking(place, expected.values);
@@ -215,8 +227,8 @@ const lacking = (place, record) =>
 
 // The most harmful difference comes first.
 /** @type {(outcome: Outcome, reference: Reference, rules: Rules, skips?: Filter) => Difference[]} */
-export const differences = (outcome, reference, { is_harmless, clock_lead_s }, skips = is_harmless) => {
-  const comparison = new Comparison(outcome, reference, skips, clock_lead_s);
+export const differences = (outcome, reference, rules, skips = rules.is_harmless) => {
+  const comparison = new Comparison(outcome, reference, skips, rules);
   return Object.keys({ ...reference, ...outcome }).sort().filter((place) => !skips(place))
     .flatMap((place) => comparison.differences(place)).sort((a, b) => b.harm - a.harm);
 };
@@ -233,13 +245,17 @@ export const compare_with_references = (outcome, candidates, rules) => {
   /** @type {string[] | undefined} */
   let minor_places;
   for (const requests of candidates) {
+    // The property starts again after each missing run, so all are made before any is compared.
+    if (requests === candidates[1]) for (const one of candidates) for (const variant of variants) reference_text(variant, one);
     const reference = reference_for(requests);
     const major = differences(outcome, reference, rules);
     if (!fewest || major.length < fewest.length) fewest = major;
     if (major.length > 0) continue;
-    const places = differences(outcome, reference, rules, rules.is_ignored).map(({ place, kind }) => `${place} ${kind}`);
+    const places = differences(outcome, reference, rules, rules.is_ignored).map(({ place, kind }) =>
+      `${Object.keys(reference).find((table) => place.startsWith(`${table}.`) && rules.is_harmless(table)) ?? place} ${kind}`);
     if (!minor_places || places.length < minor_places.length) minor_places = places;
-    if (places.length === 0) break;
+    // Another order may explain the bodies of responses, but hardly any other minor difference.
+    if (!places.some((place) => place.startsWith("request "))) break;
   }
   return { major: fewest ?? [], minor: minor_places ?? [] };
 };

@@ -29,6 +29,7 @@ enum class Remark : std::uint8_t {
   no_effect,         // the text names a request, and the lookup that found no row
   fresh_process,     // the text is the number of irregular deliveries in a run
   long_lived_process,
+  assumption,  // about a table, where the project does not say
 };
 
 struct Observation {

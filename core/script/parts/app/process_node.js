@@ -4,6 +4,7 @@
 /** @typedef {Record<string, any>} Fields */
 /**
  * @typedef {object} Process
+ * @property {boolean} is_fresh  it serves only one request
  * @property {string[]} events  all that it has received, which are its whole state
  * @property {Map<number, object>} timers
  * @property {Map<number, number>} transactions  the database's id for each call that began one
@@ -11,6 +12,8 @@
  */
 
 const call_timeout = "5s";
+// A client may retry for as long as the network is slow. A platform ends such a request, as a crash would.
+const timeouts_max = 5;
 
 // The process never sees the id of a transaction, so the model checker can rename those ids.
 /** @type {(ctx: Context, process: Process, command: Fields) => void} */
@@ -40,6 +43,10 @@ const set_timer = (ctx, process, timer, delay_ms) => {
 
 /** @type {(ctx: Context, process: Process, event: Fields) => void} */
 const feed = (ctx, process, event) => {
+  if (process.is_fresh && process.events.filter((text) => text.endsWith('"timeout"}')).length === timeouts_max) {
+    for (const timer of process.timers.values()) clearTimeout(timer);
+    return process.respond(0, { status: 504, _disturbed: [""] });
+  }
   process.events.push(JSON.stringify(event));
   for (const command of JSON.parse(netsplitHost.runProcess(process.events))) {
     if ("refusal" in command) netsplitHost.refuse(command.refusal);
@@ -54,16 +61,16 @@ const feed = (ctx, process, event) => {
   }
 };
 
-/** @type {(request: Fields, number: number) => Fields} */
-const request_event = ({ event, now, seed, _explains }, number) =>
-  ({ request: number, event, now, seed, explains: _explains });
+/** @type {(request: Fields, id: number) => Fields} */
+const request_event = ({ number, now, seed, _explains }, id) =>
+  ({ request: id, number, now, seed, explains: _explains });
 
 // Each request gets a fresh heap. The node has no fields, so the model checker can prove it.
 export class App {
   static shape = "server";
 
   /** @type {OnCall} */
-  POST(ctx, from, request) {
+  Request(ctx, from, request) {
     const { promise, process } = fresh_process();
     feed(ctx, process, request_event(request, 0));
     return promise;
@@ -76,7 +83,7 @@ const fresh_process = () => {
   const promise = new Promise((settle) => { resolve = settle; });
   /** @type {Process} */
   const process = {
-    events: [], timers: new Map(), transactions: new Map(), respond: (request, response) => resolve(response),
+    is_fresh: true, events: [], timers: new Map(), transactions: new Map(), respond: (request, response) => resolve(response),
   };
   return { promise, process };
 };
@@ -85,6 +92,7 @@ const fresh_process = () => {
 export class LongLivedApp {
   static shape = "server";
 
+  is_fresh = false;
   /** @type {string[]} */
   events = [];
   timers = new Map();
@@ -95,7 +103,7 @@ export class LongLivedApp {
   respond(request, response) { this.responses.set(request, response); }
 
   /** @type {OnCall} */
-  async POST(ctx, from, request) {
+  async Request(ctx, from, request) {
     const number = this.events.length;
     feed(ctx, this, request_event(request, number));
     await ctx.until(() => this.responses.has(number));

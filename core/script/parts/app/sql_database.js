@@ -1,16 +1,19 @@
-// The Database part with the statements that clients such as Prisma are lowered to. It adds the
-// expressions of ../expression.js, statements that return their rows, and foreign keys.
+// The Database part with the statements that Prisma and PostgREST are lowered to. It adds the
+// expressions of ../expression.js, statements that return their rows, foreign keys and checks.
 //
-//   Select { table, where, orderBy: [[column, sign]], offset, limit }
+//   Select { table, where, orderBy: [[column, sign, has_nulls_first, enum labels]], offset, limit, forUpdate }
 //   Insert { table, rows, onConflict: "ignore" | { columns, set } }
-//   Update { table, where, set }    a change is { to }, or { operator, by, scale }
+//   Update { table, where, set }
 //   Delete { table, where }
 //
-// `where` may also contain ["exists", table, own columns, that table's columns, where]. `result` is
-// "rows", "row" or "count". A statement that breaks a constraint fails with the constraint's kind
-// and columns, as in "duplicate key: email".
-import { Database } from "../database.js";
-import { scalar } from "../expression.js";
+// A change is { to }, { operator, by, scale }, or in an insert { excluded }. A new row's value may be
+// { serial } or { now }. `where` may also contain ["exists", table, own columns, that table's columns,
+// where]. `result` is "rows", "row" or "count". A returned row has only `columns`, if those are given,
+// and for each { column, own, other, query } in `embed` the related rows. With `exactlyOne`, any other
+// number of rows fails. A statement that breaks a constraint fails with the constraint's kind and
+// columns, as in "duplicate key: email".
+import { Database, row_lock } from "../database.js";
+import { scalar, truth_of } from "../expression.js";
 import { is_update_time } from "../outcomes.js";
 import { compare, invalid_statement, matches } from "../query.js";
 import { key_values, unique_keys } from "../schema.js";
@@ -39,11 +42,30 @@ const computed = (value, { operator, by, scale }) => {
 /** @type {(columns: string[], row: TableRow) => unknown[]} */
 const values_of = (columns, row) => columns.map((column) => row[column] ?? null);
 
-/** @type {(rows: TableRow[], result: string) => unknown} */
-const result_of = (rows, result) => result === "count" ? rows.length : result === "row" ? rows[0] ?? null : rows;
+/** @type {(rows: TableRow[], query: Fields) => TableRow[]} */
+const page_of = (rows, { orderBy = [], offset = 0, limit = Infinity }) => rows.sort((a, b) =>
+  orderBy.reduce((/** @type {number} */ found, /** @type {any[]} */ [column, sign, has_nulls_first = sign < 0, labels]) => {
+    const [first, second] = [a, b].map(({ [column]: value = null }) => labels && value !== null ? labels.indexOf(value) : scalar(value));
+    return found || (first === null || second === null ? (has_nulls_first ? -1 : 1) : sign) * compare(first, second);
+  }, 0)).slice(offset, offset + limit);
+
+// Each handler has its own clock, but in a database a later row has a later time.
+/** @type {(now: string, others: unknown[]) => string} */
+const time_after = (now, others) => {
+  const latest = others.filter((time) => typeof time === "string" && time.slice(0, 18) === now.slice(0, 18)).sort().at(-1);
+  return typeof latest !== "string" || latest < now ? now
+    : latest.replace(/\d{3}(?=Z$)/, (ms) => String(Math.min(Number(ms) + 1, 999)).padStart(3, "0"));
+};
 
 export class SqlDatabase extends Database {
-  static options = { ...Database.options, foreignKeys: /** @type {ForeignKey[]} */ ([]) };
+  static options = { ...Database.options, foreignKeys: /** @type {ForeignKey[]} */ ([]), checks: {} };
+
+  // The condition of a partial key is an expression here.
+  /** @param {Fields} options */
+  static check(options) {
+    const unique = Object.entries(options.unique).map(([table, keys]) => [table, keys.filter(Array.isArray)]);
+    super.check({ ...options, unique: Object.fromEntries(unique) });
+  }
 
   // The client has checked every name against the schema, so none can be misspelt.
   start() {}
@@ -52,44 +74,65 @@ export class SqlDatabase extends Database {
   /** @type {typeof Database.publicState} */
   static publicState(database) {
     /** @type {(row: TableRow) => object} */
-    const without_time = (row) => Object.fromEntries(Object.entries(row).filter(([column]) => !is_update_time(column)));
+    const readable = (row) => Object.fromEntries(Object.entries(row).filter(([column]) => !is_update_time(column))
+      .map(([column, value]) => [column, value?.decimal ?? value?.json ?? value]));
     return Object.fromEntries([...database.disk.tables].map(([table, rows]) =>
-      [table, new Map([...rows].map(([id, row]) => [id, without_time(row)]))]));
+      [table, new Map([...rows].map(([id, row]) => [id, readable(row)]))]));
   }
 
   /** @type {OnCall} */
-  Select(ctx, from, { table, where, orderBy = [], offset = 0, limit = Infinity, result, tx }) {
-    /** @type {(a: TableRow, b: TableRow) => number} */
-    const order = (a, b) => orderBy.reduce((/** @type {number} */ found, /** @type {any[]} */ [column, sign]) =>
-      found || sign * compare(scalar(a[column]), scalar(b[column])), 0);
-    return this.statement(ctx, { tx }, (open) =>
-      result_of(this.read(ctx, open, this.query(ctx, open, table, where)).sort(order).slice(offset, offset + limit), result));
-  }
-
-  /** @type {OnCall} */
-  Insert(ctx, from, { table, rows, onConflict, result, tx }) {
-    return this.statement(ctx, { tx }, async (open) => {
-      const written = [];
-      for (const row of rows) written.push(await this.insertRow(ctx, open, table, row, onConflict));
-      return result_of(written.flatMap((row) => row ?? []), result);
+  Select(ctx, from, fields) {
+    return this.returning(ctx, fields, async (open) => {
+      const query = this.query(ctx, open, fields.table, fields.where);
+      return page_of(fields.forUpdate ? await this.lockRows(ctx, open, query) : this.read(ctx, open, query), fields);
     });
   }
 
   /** @type {OnCall} */
-  Update(ctx, from, { table, where, set, result, tx }) {
-    return this.statement(ctx, { tx }, async (open) => {
+  Insert(ctx, from, fields) {
+    return this.returning(ctx, fields, async (open) => {
+      const written = [];
+      for (const row of fields.rows) written.push(await this.insertRow(ctx, open, fields.table, row, fields.onConflict));
+      return written.flatMap((row) => row ?? []);
+    });
+  }
+
+  /** @type {OnCall} */
+  Update(ctx, from, fields) {
+    const { table, where, set } = fields;
+    return this.returning(ctx, fields, async (open) => {
       /** @type {TableRow[]} */
       const written = [];
       await this.lockRows(ctx, open, this.query(ctx, open, table, where),
         async (row) => written.push(await this.updateRow(ctx, open, table, row, set)));
-      return result_of(written, result);
+      return written;
     });
   }
 
   /** @type {OnCall} */
-  Delete(ctx, from, { table, where, result, tx }) {
-    return this.statement(ctx, { tx }, async (open) =>
-      result_of(await this.deleteRows(ctx, open, this.query(ctx, open, table, where)), result));
+  Delete(ctx, from, fields) {
+    return this.returning(ctx, fields, (open) => this.deleteRows(ctx, open, this.query(ctx, open, fields.table, fields.where)));
+  }
+
+  /** @type {(ctx: Context, fields: Fields, run: (open: Transaction) => Promise<TableRow[]>) => Promise<unknown>} */
+  returning(ctx, fields, run) {
+    return this.statement(ctx, { tx: fields.tx }, async (open) => {
+      const rows = await run(open);
+      if (fields.exactlyOne && rows.length !== 1) throw new Failure(`not one row: ${rows.length}`);
+      if (fields.result === "count") return rows.length;
+      const returned = rows.map((row) => this.projected(ctx, open, row, fields));
+      return fields.result === "row" ? returned[0] ?? null : returned;
+    });
+  }
+
+  /** @type {(ctx: Context, open: Transaction, row: TableRow, query: Fields) => TableRow} */
+  projected(ctx, open, row, { columns, embed = [] }) {
+    const result = columns ? Object.fromEntries(columns.map((/** @type {string} */ column) => [column, row[column] ?? null])) : { ...row };
+    for (const { column, own, other, query } of embed) {
+      const related = this.read(ctx, open, this.query(ctx, open, query.table, ["and", ["in", other, [values_of(own, row)]], query.where]));
+      result[column] = page_of(related, query).map((one) => this.projected(ctx, open, one, query));
+    }
+    return result;
   }
 
   // Replaces each subquery with its result.
@@ -115,14 +158,20 @@ export class SqlDatabase extends Database {
   /** @type {(ctx: Context, open: Transaction, table: string, given: TableRow, on_conflict: any) => Promise<TableRow | null>} */
   async insertRow(ctx, open, table, given, on_conflict) {
     const row = { ...given, id: given.id ?? this.nextId(table) };
-    const arbiters = unique_keys(this.options, table).filter(({ columns }) =>
-      on_conflict === "ignore" || equal([...columns].sort(), [...on_conflict?.columns ?? []].sort()));
+    for (const [column, value] of Object.entries(given)) {
+      if (value?.serial) row[column] = this.nextId(`${table}.${column}`) + (this.options.tables[table]?.length ?? 0);
+      if (value?.now) row[column] = time_after(value.now, this.visible(open, table, false).map((other) => other[column]));
+    }
+    this.checkRow(table, row);
+    const arbiters = unique_keys(this.options, table).filter(({ columns, where }) =>
+      on_conflict === "ignore" || (!Array.isArray(where) && equal([...columns].sort(), [...on_conflict?.columns ?? []].sort())));
     for (let rival; (rival = await this.conflict(ctx, open, table, row, arbiters));) {
       this.checkUnchanged(open, table, rival.id);
-      if (on_conflict === "ignore") return null;
+      if (!on_conflict.set) return null;
       const where = ["in", on_conflict.columns, [values_of(on_conflict.columns, row)]];
       const [current] = await this.lockRows(ctx, open, { table, where });
-      if (current) return this.updateRow(ctx, open, table, current, on_conflict.set);
+      const set = Object.entries(on_conflict.set).map(([column, change]) => [column, change.excluded ? { to: row[column] } : change]);
+      if (current) return this.updateRow(ctx, open, table, current, Object.fromEntries(set));
     }
     await this.claimKeys(ctx, open, table, row, true);
     this.write(open, table, row.id, row);
@@ -139,6 +188,7 @@ export class SqlDatabase extends Database {
       key.parent === table && key.keys.some((column) => columns.includes(column));
     if (columns.includes("id") || this.options.foreignKeys.some(is_referenced))
       throw new Failure(`${invalid_statement}changing a primary key or a referenced column`);
+    this.checkRow(table, { ...old, ...values });
     await this.change(ctx, open, table, old, values);
     this.checkParents(open, table, { ...old, ...values }, columns);
     return { ...old, ...values };
@@ -148,7 +198,7 @@ export class SqlDatabase extends Database {
   async deleteRows(ctx, open, query) {
     const rows = await this.lockRows(ctx, open, query, ({ id }) => {
       this.write(open, query.table, id, null);
-      open.deleted.push(JSON.stringify([query.table, id]));
+      open.deleted.push(row_lock(query.table, id));
     });
     for (const { table, columns, parent, keys, onDelete } of /** @type {ForeignKey[]} */ (this.options.foreignKeys)) {
       if (parent !== query.table || rows.length === 0) continue;
@@ -160,6 +210,12 @@ export class SqlDatabase extends Database {
       else if (this.read(ctx, open, children).length > 0) throw new Failure(`foreign key: ${columns}`);
     }
     return rows;
+  }
+
+  /** @type {(table: string, row: TableRow) => void} */
+  checkRow(table, row) {
+    for (const [failure, expression] of this.options.checks[table] ?? [])
+      if (truth_of(expression, row) === false) throw new Failure(failure);
   }
 
   /** @type {(open: Transaction, table: string, row: TableRow, written: string[]) => void} */

@@ -1,7 +1,6 @@
-// Sends the statements of core/script/parts/app/sql_database.js, and turns their failures into Prisma's errors.
+// Sends the statements of core/script/parts/app/sql_database.js, for Prisma and for Supabase.
 
 import { call_part, host } from './host.js';
-import { errors, fail, unsupported_query } from './prisma_values.js';
 
 /** @typedef {{ id: number, state: 'open' | 'failed' | 'closed', queue: Promise<unknown> }} Transaction */
 /**
@@ -9,38 +8,24 @@ import { errors, fail, unsupported_query } from './prisma_values.js';
  * @property {import('./host.js').Site} [site]
  * @property {string} text  its arguments
  * @property {{ count: number }} sent
+ * @property {(failure: string, table?: string) => never} throw_failure  as the client's own error
  * @property {Transaction} [transaction]
  */
 
-/** @type {(failure: string, table?: string) => never} */
-function throw_failure(failure, table) {
-  const [kind, detail = ''] = failure.split(': ');
-  const fields = detail.split(',');
-  switch (kind) {
-    case 'duplicate key': return fail('P2002', `Unique constraint failed on the fields: (${fields.map((name) => `\`${name}\``)})`, { modelName: table, target: fields });
-    case 'foreign key': return fail('P2003', `Foreign key constraint violated on the fields: (${fields})`, { modelName: table });
-    case 'deadlock':
-    case 'serialization failure': return fail('P2034', 'Transaction failed due to a write conflict or a deadlock. Please retry your transaction');
-    case 'aborted': return fail('P2028', 'Transaction API error: Transaction already closed.');
-    case 'timeout': return fail('P1017', 'Server has closed the connection.');
-    case 'invalid statement': return unsupported_query(detail);
-    default: throw new errors.PrismaClientUnknownRequestError(failure);
-  }
-}
-
 /** @type {(scope: Scope, message: string, fields: any) => Promise<any>} */
-async function send({ site, text, sent, transaction }, message, fields) {
+async function send({ site, text, sent, transaction, throw_failure }, message, fields) {
   if (transaction?.state === 'closed') throw_failure('aborted');
   if (transaction?.state === 'failed') throw_failure('current transaction is aborted, commands ignored until end of transaction block');
   const report = host.request?.report;
   const label = sent.count++ === 0 ? text : `…, ${message.toUpperCase()} ${fields.table}`;
   const { result, failure } = await call_part({ to: 'db', message, fields, transaction: transaction?.id }, site, label);
+  const described = { table: fields.table, text: `${site?.callee}(${text})${site?.place ? ` in ${site.place}` : ''}` };
+  if (failure === 'not one row: 0') report?.misses.push(described);
   if (failure !== undefined) {
     if (transaction) transaction.state = failure === 'timeout' || failure === 'aborted' ? 'closed' : 'failed';
     throw_failure(failure, fields.table);
   }
   const is_empty = !result || result.length === 0;
-  const described = { table: fields.table, text: `${site?.callee}(${text}) in ${site?.place}` };
   if (is_empty && message !== 'Insert') report?.misses.push(described);
   const adds_nothing = Object.values(fields.set ?? {}).some((change) => change.by === 0);
   if (message === 'Update') report?.updates.push({ ...described, offset: site?.offset, why: is_empty ? 'changes no row' : adds_nothing ? 'adds 0' : '' });
@@ -66,7 +51,7 @@ export async function in_transaction(scope, body, isolation) {
   const command = (/** @type {string} */ message, /** @type {number | undefined} */ transaction, fields = {}) =>
     call_part({ to: 'db', message, fields, transaction }, scope.site, '');
   const begun = await command('Begin', undefined, { isolation });
-  if (begun.failure !== undefined) throw_failure(begun.failure);
+  if (begun.failure !== undefined) scope.throw_failure(begun.failure);
   /** @type {Transaction} */
   const transaction = { id: begun.call, state: 'open', queue: Promise.resolve() };
   const end = async (/** @type {string} */ message) => {
@@ -86,5 +71,5 @@ export async function in_transaction(scope, body, isolation) {
     throw error;
   }
   const failure = await end('Commit');
-  return failure === undefined ? result : throw_failure(failure);
+  return failure === undefined ? result : scope.throw_failure(failure);
 }

@@ -1,0 +1,122 @@
+// Reads and checks the options of a test file's webhook() or endpoint().
+
+import { dirname, resolve } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import { test_file_plugin } from './bundle.mjs';
+import { check_keys, InputError, is_file, project_root, read_source, relative_path, throw_build_error } from './input.mjs';
+
+/** @typedef {Record<string, any>} Options */
+/**
+ * @typedef {object} Target  of an event or a request
+ * @property {number} route  its index
+ * @property {string} method
+ * @property {string} path
+ * @property {string} [export]
+ * @property {string} callee  with `label`, the request as a finding shows it
+ * @property {string} label
+ * @property {boolean} [repeats]
+ */
+
+const events_max = 12;
+const requests_max = 4;  // a reference run is made for each of their orders
+const target_options = ['route', 'export', 'method', 'path'];
+const common_options = [
+  ...target_options, 'env', 'rows', 'unique', 'procedures', 'redis', 'objects', 'responses', 'replace', 'setup', 'ignore', 'strict', 'process',
+  'irregularities', 'schema', 'assumePostgres', 'plainFormats', 'isolation', 'faultModel', 'longestFault',
+];
+
+/** @type {(condition: unknown, message: string) => void} */
+function require(condition, message) {
+  if (!condition) throw new InputError(message);
+}
+
+/** @param {unknown} value */
+const is_record = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/**
+ * Evaluates the test file, without Node's globals.
+ * @type {(tools: import('./tools.mjs').Tools, file: string) => Promise<Options>}
+ */
+export async function options_in(tools, file) {
+  const api = `const keep = (kind) => (given) => { globalThis.options = { ...given, kind }; return {}; };
+    export const webhook = keep("webhook"), endpoint = keep("endpoint"), stub = () => () => {}, hmac = () => "", signedInUser = () => null;`;
+  const { outputFiles } = await tools.esbuild.build({
+    entryPoints: [file], bundle: true, write: false, logLevel: 'silent', plugins: [test_file_plugin({ contents: api })],
+  }).catch(throw_build_error);
+  /** @type {{ options?: Options }} */
+  const globals = {};
+  try {
+    runInNewContext(outputFiles[0].text, globals, { timeout: 5000 });
+  } catch (error) {
+    throw new InputError(`${file}: ${error}`);
+  }
+  if (!globals.options) throw new InputError(`${file}: expected export const scenario = webhook({ route, events }) or endpoint({ route, requests })`);
+  return globals.options;
+}
+
+/** @param {Options} options */
+function check_events({ events, env = {} }) {
+  require(Array.isArray(events) && events.length > 0 && events.length <= events_max, `events must list 1 to ${events_max} events, such as ["checkout.session.completed"]`);
+  const with_body = events.filter((/** @type {any} */ event) => event?.body !== undefined);
+  require(with_body.length === 0 || with_body.length === events.length, 'either all events are from Stripe, or all have a body');
+  for (const event of with_body) check_keys('an event with a body', event, ['body', 'headers']);
+  require(with_body.length > 0 || Object.values(env).some((value) => value.startsWith('whsec_')),
+    'env has no signing secret: give the variable that the handler passes to constructEvent a value such as "whsec_test"');
+}
+
+/** @param {Options} options */
+function check_requests({ requests }) {
+  require(Array.isArray(requests) && requests.length > 0 && requests.length <= requests_max && requests.every(is_record),
+    `requests must list 1 to ${requests_max} requests, such as [{ body: { item: 1 } }]`);
+  for (const request of requests) {
+    check_keys('a request', request, [...target_options, 'body', 'headers', 'params', 'user', 'arguments', 'repeats']);
+    require(request.user === undefined || request.user?.id !== undefined, 'a user needs an id, as in user: { id: "user_1" }');
+    require(Array.isArray(request.arguments ?? []), 'arguments must be a list');
+  }
+}
+
+/** @param {Options} options */
+export function check_options({ kind, ...options }) {
+  check_keys(`${kind}()`, options, [kind === 'webhook' ? 'events' : 'requests', ...common_options]);
+  const { env = {}, ignore = [], strict = [], unique = {}, redis = {}, responses = {}, irregularities = 1, process = 'fresh' } = options;
+  for (const name of ['env', 'rows', 'unique', 'procedures', 'redis', 'objects', 'responses', 'replace'])
+    require(options[name] === undefined || is_record(options[name]), `${name} must be an object`);
+  require(Object.values({ ...env, ...redis }).every((value) => typeof value === 'string'), 'each value in env and in redis must be a string');
+  (kind === 'webhook' ? check_events : check_requests)(options);
+  require([ignore, strict].every((list) => Array.isArray(list) && list.every((name) => typeof name === 'string')),
+    'ignore and strict must be lists of names, such as ["AuditLog", "User.syncedAt"]');
+  require(Object.values(unique).every(Array.isArray), 'unique must list the keys of each table, such as { orders: ["number", ["user_id", "day"]] }');
+  for (const route of Object.keys(responses))
+    require(/^[A-Z]+ (\/v1\/|https?:\/\/)[^?]*$/.test(route), `responses has "${route}": expected a method and an address without a query, such as "POST https://api.example.com/orders"`);
+  require(['fresh', 'long-lived'].includes(process), 'process must be "fresh" or "long-lived"');
+  require(Number.isInteger(irregularities) && irregularities >= 0, 'irregularities must be a count, such as 2');
+}
+
+/** @type {(route: string) => { method: string, path: string }[]} The routes that the file defines for Express or Hono. */
+export const defined_routes = (route) => [...read_source(route).matchAll(/\.(post|put|patch|delete|get)\(\s*(["'`])(\/[^"'`]*)\2\s*,/g)]
+  .map(([, method, , path]) => ({ method: method.toUpperCase(), path })).sort((a, b) => Number(a.method === 'GET') - Number(b.method === 'GET'));
+
+/** @type {(route: string, method: string, params: Record<string, string>) => string} */
+function usual_path(route, method, params) {
+  const from_file = relative_path(project_root(route), route).replace(/^(.*\/)?(app|pages|functions)\/|\([^/]*\)\/|(\/route|\/index)?\.\w+$/g, '');
+  const path = defined_routes(route).find((one) => one.method === method)?.path ?? `/${from_file}`;
+  return path.replace(/\[(\w+)\]|:(\w+)/g, (all, first, second) => params[first ?? second] ?? all);
+}
+
+/** @type {(options: Options, file: string) => { routes: string[], targets: Target[] }} */
+export function targets_of(options, file) {
+  /** @type {string[]} */
+  const routes = [];
+  const targets = (options.requests ?? options.events).map((/** @type {any} */ given, /** @type {number} */ i) => {
+    const { route: name, export: exported, method = 'POST', path, params = {}, repeats } = { ...options, ...options.requests && given };
+    const route = resolve(dirname(file), String(name));
+    require(is_file(route), `the route ${JSON.stringify(name)} is not a file: expected a path from the test file's folder`);
+    require(/^(GET|POST|PUT|PATCH|DELETE)$/.test(method) && /^\//.test(path ?? '/'), 'expected a method such as "POST", and a path such as "/api/orders"');
+    if (!routes.includes(route)) routes.push(route);
+    const target = { route: routes.indexOf(route), export: exported, method, path: path ?? usual_path(route, method, params), repeats };
+    const type = typeof given === 'string' ? given : given?.type ?? given?.body?.type ?? given?.body?.event;
+    const words = options.events ? [`event ${i + 1}`, typeof type === 'string' && type] : [!given.arguments && target.path, `request ${i + 1}`];
+    return { ...target, callee: given?.arguments ? exported ?? 'default' : method, label: words.filter(Boolean).join(', ') };
+  });
+  return { routes, targets };
+}

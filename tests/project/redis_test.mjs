@@ -1,0 +1,70 @@
+// The real packages ioredis and redis, against the simulated Redis and against a real one.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import test from 'node:test';
+import { LoopbackServer, find_program, is_long_run } from '../parts/loopback_server.mjs';
+import { here, netsplit, printed, write, write_endpoint } from './harness.mjs';
+import { clients_of, run_program } from './oracle/redis_programs.mjs';
+
+const program = find_program('redis-server');
+if (!program) console.log('SKIPPED: the comparison with Redis needs its server (Debian: redis-server)');
+
+test('random programs have the same results', { skip: !program }, async () => {
+  write('programs.mjs', readFileSync(here('oracle/redis_programs.mjs'), 'utf8'));
+  const server = new LoopbackServer({
+    program, port_count: 1, ready: /Ready to accept connections/, options_for: ([port]) => ['--bind', '127.0.0.1', '--port', port, '--save', ''],
+  });
+  await server.start();
+  const [require, url] = [createRequire(here('shop/package.json')), `redis://127.0.0.1:${server.ports[0]}`];
+  const [ioredis, redis] = [new (require('ioredis'))(url), await require('redis').createClient({ url }).connect()];
+  try {
+    for (let batch = 0; batch < (is_long_run ? 20 : 1); ++batch) {
+      const seeds = Array.from({ length: 10 }, (unused, i) => 10 * batch + i + 1);
+      const real = [];
+      for (const seed of seeds) await run_program(clients_of(ioredis, redis), seed, (line) => real.push(line));
+      const file = write_endpoint(`import Redis from "ioredis"; import { createClient } from "redis"; import { after } from "next/server";
+        import { clients_of, run_program } from "./programs.mjs";
+        const [ioredis, redis] = [new Redis(), await createClient().connect()];
+        export function POST() {
+          after(async () => { await ioredis.ttl("a"); for (const seed of [${seeds}]) await run_program(clients_of(ioredis, redis), seed, console.log); });
+          return new Response();
+        }`);
+      assert.deepEqual(printed(file, '--until', '5min').join('\n'), real.join('\n'));
+      for (const ending of [',null]', 'EXECABORT', 'not an integer']) assert.ok(real.some((line) => line.includes('[["') && line.includes(ending)) || batch > 0, ending);
+    }
+  } finally {
+    ioredis.disconnect();
+    redis.destroy();
+    await server.kill();
+  }
+});
+
+const charge = (headers = '{}') => `(await fetch("https://bank.example/charges", { method: "POST", headers: ${headers}, body: "50" })).text()`;
+const options = 'export: "pay", requests: [{ arguments: [{ key: "k1" }], repeats: true }], responses: { "POST https://bank.example/charges": "paid" },';
+
+test("the essay's snippet charges twice because both requests miss the key, and the essay's fix is proved", () => {
+  const verify = (status, headers) => netsplit(status, ['verify', '--runs', '60', write_endpoint(`import Redis from "ioredis"; const redis = new Redis();
+    export async function pay({ key }) {
+      const saved = await redis.get(key);
+      if (saved) return saved;
+      const paid = await ${charge(headers)};
+      await redis.setex(key, 86400, paid);
+      return paid;
+    }`, options)]);
+  assert.match(verify(1), /✗ handles_concurrency.*\n +Why: POST bank\.example\/charges\(\) has .*\n +No fault[^]*(route\.ts:3: redis\.get\("k1"\) → null[^]*){2}route\.ts:5: fetch/);
+  assert.match(verify(0, '{ "Idempotency-Key": key }'), /^Done: proved/);
+});
+
+// https://github.com/aws-powertools/powertools-lambda-typescript/issues/5678
+test('Powertools 2.35.0 runs a function twice if its record has no deadline', () => {
+  const verify = (status, setup) => netsplit(status, ['verify', '--runs', '20', write_endpoint(`import { createClient } from "redis";
+    import { IdempotencyConfig, makeIdempotent } from "@aws-lambda-powertools/idempotency";
+    import { CachePersistenceLayer } from "@aws-lambda-powertools/idempotency/cache";
+    const [client, config] = [await createClient().connect(), new IdempotencyConfig({})];
+    ${setup}
+    export const pay = makeIdempotent(async () => ${charge()}, { persistenceStore: new CachePersistenceLayer({ client }), config });`,
+  `${options} faultModel: {},`)]);
+  assert.match(verify(1, ''), /Why: POST bank\.example\/charges\(\) has .*\n +No fault[^]*:lock"/);
+  verify(0, 'config.registerLambdaContext({ getRemainingTimeInMillis: () => 900_000 });');
+});

@@ -1,0 +1,10 @@
+alter table products drop column old_column;
+alter table orders rename column buyer to user_id;
+create unique index one_open_order on orders (user_id) where state = 'open';
+create trigger announce after insert on seats for each row execute function announce();
+
+do $$ begin
+  if not exists (select 1 from pg_constraint where conname = 'cheap') then
+    alter table products add constraint cheap check (price < 100);
+  end if;
+end $$;
