@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <random>
+#include <sstream>
 #include <system_error>
 
 #include "cli/common.h"
@@ -17,6 +18,8 @@
 
 namespace netsplit::cli {
 namespace {
+
+constexpr bool is_windows = std::filesystem::path::preferred_separator == '\\';
 
 // A new folder that only this user can enter. It is removed with this object.
 class LoaderFolder {
@@ -42,7 +45,6 @@ class LoaderFolder {
   bool exists() const { return !path_.empty(); }
   std::string file(std::string_view name) const { return (path_ / name).string(); }
   std::string quoted(std::string_view name) const {
-    const bool is_windows = std::filesystem::path::preferred_separator == '\\';
     return is_windows ? "\"" + file(name) + "\"" : shell_quoted(file(name));
   }
 
@@ -62,7 +64,9 @@ Result<std::string> run_loader(Json request) {
     if (const Status written = platform::write_file(folder.file(path), text); !written)
       return written.failure();
   }
-  const std::string command = "node " + folder.quoted("main.mjs") + " 2>" + folder.quoted("log");
+  // With exec, this program is the loader's parent, whose end serve_finding.mjs waits for.
+  const std::string command = (is_windows ? "node " : "exec node ") + folder.quoted("main.mjs") +
+                              " 2>" + folder.quoted("log");
   const int status = std::system(command.c_str());  // NOLINT(cert-env33-c): also works under Node
   if (status == 0) return platform::read_file(folder.file("output"));
   if (const Result<std::string> error = platform::read_file(folder.file("error")))
@@ -82,6 +86,11 @@ bool imports_app(std::string_view text) {
   return false;
 }
 
+bool needs_loader(const std::string& path, const std::string& text) {
+  // A file without types needs no tools, whatever its name.
+  return path != "-" && (imports_app(text) || (is_typescript(path) && !parse_scenario(text, path)));
+}
+
 }  // namespace
 
 bool is_typescript(std::string_view path) {
@@ -90,14 +99,27 @@ bool is_typescript(std::string_view path) {
 
 Result<std::string> read_design_file(const std::string& path) {
   Result<std::string> text = read_input(path, project_bytes_max);
-  if (!text || path == "-" || !(is_typescript(path) || imports_app(text.value()))) return text;
-  // A file without types needs no tools, whatever its name.
-  if (!imports_app(text.value()) && parse_scenario(text.value(), path)) return text;
+  if (!text || !needs_loader(path, text.value())) return text;
   return run_loader({{"command", "load"}, {"file", path}});
 }
 
 Result<std::string> test_file_for(const std::string& path, const std::string& route) {
   return run_loader({{"command", "new"}, {"file", path}, {"route", route}});
+}
+
+std::vector<std::string> loaded_files(const std::string& path) {
+  const Result<std::string> text = read_input(path, project_bytes_max);
+  if (!text || !needs_loader(path, text.value())) return {};
+  const Result<std::string> list = run_loader({{"command", "list"}, {"file", path}});
+  std::istringstream lines(list ? list.value() : std::string());
+  std::vector<std::string> files;
+  for (std::string line; std::getline(lines, line);) files.push_back(line);
+  return files;
+}
+
+Result<std::string> serve_finding(const std::string& design, std::string_view finding,
+                                  const std::string& page) {
+  return run_loader({{"command", "serve"}, {"file", design}, {"finding", finding}, {"page", page}});
 }
 
 }  // namespace netsplit::cli

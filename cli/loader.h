@@ -25,4 +25,14 @@ Result<std::string> read_design_file(const std::string& path);
 // The text of a new test file at `path` for the handler in the file `route`.
 Result<std::string> test_file_for(const std::string& path, const std::string& route);
 
+// The files that the loader reads for this design, even if one of them is invalid. Empty if the
+// design needs no loader.
+std::vector<std::string> loaded_files(const std::string& path);
+
+// Serves the web app on the loopback address until this program ends, and returns the address at
+// which the app opens `finding`. The app comes from the address `page`, or else from the npm
+// package. Errors: there is neither.
+Result<std::string> serve_finding(const std::string& design, std::string_view finding,
+                                  const std::string& page);
+
 }  // namespace netsplit::cli

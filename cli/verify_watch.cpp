@@ -8,6 +8,7 @@
 
 #include "cli/interrupt.h"
 #include "cli/line_wrap.h"
+#include "cli/loader.h"
 #include "cli/status_line.h"
 #include "cli/verification.h"
 #include "core/base/platform/files.h"
@@ -32,6 +33,7 @@ class SaveWatch {
     };
     const Result<std::string> text = watch_and_read(path);
     if (!text) return;
+    for (const std::string& file : loaded_files(path)) files_.watch(file);
     (void)with_script_beside(text.value(), path, [&](const std::string& name) {
       return watch_and_read((std::filesystem::path(path).parent_path() / name).string());
     });

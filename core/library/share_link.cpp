@@ -385,7 +385,7 @@ Result<std::string> unpack_link(std::string_view text) {
 
 Result<std::string> encode_share_link(const ShareLink& link) {
   if (const auto& code = link.scenario.setup.code.text; code != nullptr && has_project(*code))
-    return Error{phrase("a share link never contains a project's source; save the run with --out")};
+    return Error{phrase("a share link never contains a project's source; use --open or --out")};
   std::string json = compact_json(link_json(link));
   std::string text;
   // Markdown takes a last "_" for no part of an address; with a space more the link ends otherwise.

@@ -1,6 +1,7 @@
 // The constants that a script combines with the readings of a clock. A deadline that is stored as
 // data sets no timer, so only the script's text suggests when it falls. The results are guesses,
-// which may suggest a run or a warning, but must not decide a verdict.
+// which may suggest a run, a warning or an untried start time, but never make a verdict pass or
+// fail.
 #pragma once
 
 #include <cstddef>

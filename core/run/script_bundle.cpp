@@ -72,6 +72,10 @@ std::string_view design_code(std::string_view bundle) {
   return bundle.substr(0, bundle.find(sources_marker));
 }
 
+std::string_view readable_code(std::string_view bundle) {
+  return bundle.substr(0, bundle.find("\n//# project: ", design_code(bundle).size()));
+}
+
 std::string_view project_line(std::string_view bundle, std::string_view name) {
   const std::string marker = "\n//# " + std::string(name) + ": ";
   const std::size_t at = bundle.find(marker, design_code(bundle).size());

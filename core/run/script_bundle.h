@@ -40,6 +40,8 @@ BundlePlace place_in_bundle(std::string_view bundle, std::int64_t offset);
 bool has_project(std::string_view bundle);
 // The bundle without its project.
 std::string_view design_code(std::string_view bundle);
+// The bundle without the lines that only Netsplit reads.
+std::string_view readable_code(std::string_view bundle);
 // The rest of the line "//# NAME: ", or nothing if there is no project.
 std::string_view project_line(std::string_view bundle, std::string_view name);
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/library/challenge_map.h"
+#include "core/run/script_bundle.h"
 #include "core/scenario/lessons/design_lesson.h"
 #include "core/scenario/lessons/highlights.h"
 #include "core/scenario/script_file.h"
@@ -77,6 +78,10 @@ const std::string* code_of(const Scene& scene) {
 bool has_twin(const Scene& scene) {
   return std::find(script::twins.begin(), script::twins.end(), scene.session().protocol().name) !=
          script::twins.end();
+}
+
+bool is_project(const Scene& scene) {
+  return code_of(scene) != nullptr && has_project(*code_of(scene));
 }
 
 bool shows_code(const Scene& scene) {
@@ -159,7 +164,9 @@ Status write_code(Workspace& workspace, std::string_view what) {
                         {what.substr(0, 60)})};
   }
   workspace.overlay = Overlay::none;
-  if (workspace.host.edit_code) {
+  if (code != nullptr && is_project(workspace)) {
+    workspace.screen->show_editor(workspace, true);
+  } else if (workspace.host.edit_code) {
     if (code != nullptr) workspace.screen->show_editor(workspace, true);
     workspace.host.edit_code((is_template ? "begin:" : "") + std::string(what));
   } else if (what == "lesson" || !workspace.host.code_to_begin_with) {

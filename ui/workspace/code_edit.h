@@ -19,6 +19,8 @@ const std::string* code_of(const Scene& scene);
 // Whether the open run's protocol is compiled, and is there as a script too.
 bool has_twin(const Scene& scene);
 bool shows_code(const Scene& scene);
+// A project's code is only listed, because only the command line can bundle it.
+bool is_project(const Scene& scene);
 
 enum class CodeChange : std::uint8_t {
   // The run is made anew up to the moment looked at. What was done to it stays, unless the scenario

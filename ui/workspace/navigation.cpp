@@ -106,7 +106,8 @@ void Workspace::return_to(LeftRun left, std::size_t lesson_page) {
 }
 
 void Workspace::open_code_editor() const {
-  if (screen->kind() == ScreenKind::design && host.edit_code) host.edit_code("");
+  if (screen->kind() == ScreenKind::design && host.edit_code && !is_project(*this))
+    host.edit_code("");
 }
 
 Status Workspace::return_to_lesson() {

@@ -12,6 +12,7 @@
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"
 #include "core/library/topics.h"
+#include "core/run/script_bundle.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/script_file.h"
 #include "ui/text/strings.h"
@@ -168,8 +169,9 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
   if (!parsed) return parsed.failure();
   const std::optional<Playground>& playground = parsed.value().playground;
   const bool has_story = playground && (!playground->goals.empty() || playground->storyline);
-  const bool is_design =
-      is_javascript(text) && !playground && parsed.value().lesson.empty() && !shows_network_alone();
+  const auto& code = parsed.value().setup.code.text;
+  const bool is_design = (is_javascript(text) || (code != nullptr && has_project(*code))) &&
+                         !playground && parsed.value().lesson.empty() && !shows_network_alone();
   const ScreenKind kind = has_story   ? ScreenKind::playground
                           : is_design ? ScreenKind::design
                                       : ScreenKind::lab;

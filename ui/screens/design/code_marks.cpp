@@ -82,7 +82,12 @@ std::vector<CodeMark> code_marks(const Workspace& workspace, const DesignLoop& l
       marks.push_back(
           {line, CodeMark::Kind::fault, std::string(t("The violation involves this line"))});
   }
-  const std::size_t row = workspace.sequence.row;
+  std::size_t row = workspace.sequence.row;
+  // A project has many files, so its listing opens at the last call.
+  if (row >= explanation->steps.size() && is_project(workspace)) {
+    for (std::size_t i = 0; i < explanation->steps.size(); ++i)
+      row = explanation->steps[i].line > 0 ? i : row;
+  }
   if (row < explanation->steps.size() && explanation->steps[row].line > 0) {
     marks.push_back({explanation->steps[row].line, CodeMark::Kind::step,
                      t("Step {} of {}", {row + 1, explanation->steps.size()})});
@@ -119,6 +124,7 @@ bool replaces_most_lines(std::string_view before, std::string_view after) {
 
 void CodeListing::frame(std::string_view source, const std::vector<CodeMark>& marks,
                         const Rect& rect) {
+  constexpr std::string_view file_label = "//# file: ";
   begin_region("code", rect, palette().panel, Region::scrolls);
   const Surface surface = ImGui::GetWindowDrawList();
   const float gutter = px(52);
@@ -126,8 +132,21 @@ void CodeListing::frame(std::string_view source, const std::vector<CodeMark>& ma
   const bool has_focus = !marks.empty() && marks.back().kind != CodeMark::Kind::tried;
   const std::int64_t focus = has_focus ? marks.back().line : 0;
   std::int64_t number = 0;
-  for (const std::string_view line : source_lines(source)) {
+  std::int64_t lines_before_file = 0;
+  bool is_in_test_file = has_project(source);  // the loader has rewritten it
+  for (const std::string_view line : source_lines(readable_code(source))) {
     ++number;
+    if (is_in_test_file) {
+      is_in_test_file = line != "//# sources:";
+      continue;
+    }
+    if (line.starts_with(file_label)) {
+      lines_before_file = number;
+      const Rect heading = column.take(px(36));
+      draw::text_in(surface, {heading.x + px(12), heading.y + px(8), heading.w - px(24), px(24)},
+                    Type::caption_strong, palette().muted, line.substr(file_label.size()));
+      continue;
+    }
     const float width = rect.w - gutter - px(12);
     const std::size_t spaces = std::min(line.find_first_not_of(" \t"), line.size());
     const float indent =
@@ -152,7 +171,7 @@ void CodeListing::frame(std::string_view source, const std::vector<CodeMark>& ma
       }
     }
     draw::text_in(surface, {row.x, row.y, gutter - px(10), line_h}, Type::mono_small,
-                  palette().muted, std::to_string(number), Align::right);
+                  palette().muted, std::to_string(number - lines_before_file), Align::right);
     draw::paragraph(surface, row.x + gutter + indent, row.y, width - indent, Type::mono,
                     palette().text, code);
   }

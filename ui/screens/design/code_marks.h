@@ -19,7 +19,7 @@ void move_marks(std::vector<CodeMark>& marks, std::string_view before, std::stri
 
 bool replaces_most_lines(std::string_view before, std::string_view after);
 
-// The desktop app has no editor, and shows the file that it follows.
+// Shows code that cannot be edited here: the file that the desktop app follows, or a project.
 class CodeListing {
  public:
   void frame(std::string_view source, const std::vector<CodeMark>& marks, const Rect& rect);

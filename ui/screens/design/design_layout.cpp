@@ -115,7 +115,9 @@ void DesignScreen::draw_columns(Workspace& workspace, const Rect& rect) {
   const bool is_verifying = workspace.checker.task(JobKind::verify).job.is_running();
   const DesignVerdict* verdict = loop_.current_verdict(workspace);
   std::string_view hint;
-  if (is_verifying && verdict != nullptr)
+  if (is_project(workspace))
+    hint = t("The project's code is read-only here.");
+  else if (is_verifying && verdict != nullptr)
     hint = t("The search continues. You can already edit.");
   else if (!workspace.stage.has_code_editor)
     hint = state_.finding ? t("Each save of the file replays this run.")

@@ -35,7 +35,7 @@ bool works_beside_result(std::string_view name) {
 void DesignScreen::enter(Workspace& workspace) {
   if (state_.document != workspace.document) state_ = {};
   state_.document = workspace.document;
-  workspace.stage.has_code_editor = static_cast<bool>(workspace.host.edit_code);
+  workspace.stage.has_code_editor = workspace.host.edit_code && !is_project(workspace);
   workspace.stage.stops_at_violation = true;
   show_editor(workspace, true);
   workspace.hints.shown = false;
