@@ -135,7 +135,7 @@ void read_reductions(Machine& machine, const Role& role, DesignInfo::Part& part)
 
 DesignInfo read_design(Machine& machine) {
   DesignInfo design = machine.declaration.design;
-  design.calls = call_offsets(machine);
+  if (machine.project.empty()) design.calls = call_offsets(machine);  // or else see projectCalls
   design.unstated = texts_in(machine, machine.unstated.get());
   for (std::size_t i = 0; i < machine.roles.size(); ++i) {
     const JSValueConst role = machine.roles[i].constructor.get();
