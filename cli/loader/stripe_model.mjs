@@ -107,7 +107,7 @@ function state_of(changes) {
 }
 
 /**
- * @param {any} given_events  types, or { type, object, sameSecond }
+ * @param {any[]} given_events  types, or { type, object, sameSecond }
  * @param {Record<string, StripeObject>} [initial]  the fields of each kind of object
  */
 export function stripe_history(given_events, initial = {}) {

@@ -1,14 +1,16 @@
 // The modules that cli/loader/bundle.mjs provides to cli/loader/runtime. The type check does not install the libraries.
 declare module 'netsplit:data' {
-  const data: { url: string, stripe: any, models: Record<string, any>, enums: Record<string, string[]> };
+  const data: {
+    targets: any[], stripe: any, models: Record<string, any>, enums: Record<string, string[]>,
+    has_database: boolean, reads_ttl: boolean, uses_deno: boolean, uses_supabase: boolean,
+  };
   export default data;
 }
-declare module 'netsplit:route';
+declare module 'netsplit:routes';
 declare module 'netsplit:test';
 declare module '@noble/hashes/*';
 declare module 'buffer/';
 declare module 'decimal.js';
 declare module 'events/';
-declare module 'path-browserify';
-declare module 'util/';
+declare module 'readable-stream';
 declare module 'whatwg-fetch';

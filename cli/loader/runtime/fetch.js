@@ -14,7 +14,7 @@ for (const { prototype } of [Request, Response]) {
     _initBody: {
       value(/** @type {any} */ body) {
         const is_bytes = body instanceof ArrayBuffer || ArrayBuffer.isView(body);
-        init_body.call(this, stream_texts.get(body) ?? (is_bytes ? new TextDecoder().decode(body) : body));
+        init_body.call(this, stream_texts.get(body) ?? (is_bytes ? new TextDecoder().decode(/** @type {any} */ (body)) : body));
       },
     },
     body: {

@@ -56,9 +56,10 @@ Object.assign(globalThis, {
   },
 });
 // The package depd, which Express uses, reads the call sites of V8.
+/** @type {any} */
 const call_site = new Proxy({}, { get: () => ignore });
 Object.assign(Error, {
-  captureStackTrace(/** @type {object} */ target) {
+  captureStackTrace(/** @type {Error} */ target) {
     const prepare = Reflect.get(Error, 'prepareStackTrace');
     if (prepare) Object.assign(target, { stack: prepare(target, [call_site, call_site, call_site]) });
   },

@@ -63,7 +63,7 @@ export function site_of(method, stack = new Error().stack ?? '') {
 export function place_of(stack = new Error().stack ?? '') {
   /** @type {[number, string][]} */
   const starts = Reflect.get(globalThis, 'netsplitPackages') ?? [];
-  const [name] = [...stack.matchAll(/process\.js:(\d+):/g)].flatMap(([, line]) => starts.findLast(([start]) => start <= Number(line))?.[1] || []);
+  const [name] = [...stack.matchAll(/process\.js:(\d+):/g)].flatMap(([, line]) => starts.filter(([start]) => start <= Number(line)).at(-1)?.[1] || []);
   const place = [site_of('', stack)?.place, name && `in the package ${name}`].filter(Boolean).join(', ');
   return place && `${place}: `;
 }

@@ -83,7 +83,7 @@ export const keys_in = (model, where) => defined_entries(where)
 export const unique_where_of = (model, where) => keys_in(model, where).length > 0 ? where_of(model, where)
   : invalid_query(`Argument \`where\` of type ${model.name}WhereUniqueInput needs at least one of ${Object.keys(model.keys).join(', ')}.`);
 
-/** @type {(model: Model, order_by: any) => [string, number][]} */
+/** @type {(model: Model, order_by: any) => unknown[]} */
 export const order_of = (model, order_by = []) => [order_by].flat().flatMap(defined_entries).map(([name, direction]) => {
   const { type, relation } = field_of(model, name);
   if (relation || typeof direction !== 'string') unsupported_query(`this orderBy on ${name}`);

@@ -6,7 +6,7 @@ import { Duplex } from 'readable-stream';
 import { call_part, host, refuse, replace_advice, shown, take_site } from './host.js';
 import { checked_command, is_write } from './redis_commands.js';
 
-/** @typedef {string | number | null | { status: string } | { error: string } | Reply[]} Reply */
+/** @typedef {string | number | null | { status: string } | { error: string } | any[]} Reply */
 
 const ok = { status: 'OK' };
 

@@ -9,7 +9,7 @@ const calls_max = 5;
 /** @type {(world: World) => [string, any][]} */
 const named_nodes = (world) => Object.values(world.parts).flat().map((node) => [node.name, node]);
 
-/** @param {object} node */
+/** @type {(node: any) => boolean} */
 const is_client = (node) => "confirmed" in node && "submit" in node;
 
 // The rows of the databases, the effects of the providers, and the results of the confirmed calls.

@@ -83,7 +83,7 @@ const commands = {
 
 export class Redis extends Cache {
   static crashes = false;
-  static reductions = {};
+  static reductions = { reads: [] };
   // Reading the clock prevents a proof, so deadlines are kept only for code that asks for them.
   static options = { ...Cache.options, readsTtl: false };
 

@@ -24,7 +24,7 @@ export class Service extends Api {
   async Perform(ctx, from, { action, id, idempotencyKey }) { await this.perform(ctx, idempotencyKey, { action, id }); }
 
   // The process has the response, so this call can only fail.
-  /** @type {OnMessage} */
+  /** @type {OnRequest} */
   Read() { return null; }
 
   // The call itself shows its arguments, so an explanation only counts the effects.
@@ -61,9 +61,9 @@ export class Sender extends Service {
     this._turns.ended += 1;
   }
 
-  /** @type {(ctx: Context, value: number) => unknown} Starts the deliveries of a request. */
+  /** @type {(ctx: Context, value: number) => void} Starts the deliveries of a request. */
   begin() {}
-  /** @type {(ctx: Context, value: number) => unknown} A negative value is no request, and only calls this. */
+  /** @type {(ctx: Context, value: number) => void | Promise<void>} A negative value is no request, and only calls this. */
   prepareReference() {}
   /** @type {(number: number, delivery: number) => number} */
   clockMs() { return 1000 * start_s; }

@@ -125,8 +125,9 @@ export class SqlDatabase extends Database {
     });
   }
 
-  /** @type {(ctx: Context, open: Transaction, row: TableRow, query: Fields) => TableRow} */
+  /** @type {(ctx: Context, open: Transaction, row: TableRow, query: Fields) => Fields} */
   projected(ctx, open, row, { columns, embed = [] }) {
+    /** @type {Fields} */
     const result = columns ? Object.fromEntries(columns.map((/** @type {string} */ column) => [column, row[column] ?? null])) : { ...row };
     for (const { column, own, other, query } of embed) {
       const related = this.read(ctx, open, this.query(ctx, open, query.table, ["and", ["in", other, [values_of(own, row)]], query.where]));
@@ -157,6 +158,7 @@ export class SqlDatabase extends Database {
 
   /** @type {(ctx: Context, open: Transaction, table: string, given: TableRow, on_conflict: any) => Promise<TableRow | null>} */
   async insertRow(ctx, open, table, given, on_conflict) {
+    /** @type {TableRow} */
     const row = { ...given, id: given.id ?? this.nextId(table) };
     for (const [column, value] of Object.entries(given)) {
       if (value?.serial) row[column] = this.nextId(`${table}.${column}`) + (this.options.tables[table]?.length ?? 0);
