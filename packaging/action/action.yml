@@ -19,6 +19,7 @@ runs:
     - shell: bash
       env:
         NETSPLIT_REPOSITORY: ${{ inputs.repository || github.action_repository || github.repository }}
+        NETSPLIT_SCENARIOS: ${{ inputs.verify }}
         NETSPLIT_TAG: ${{ inputs.version || github.action_ref }}
       run: bash "$GITHUB_ACTION_PATH/install.sh"
     - if: inputs.verify != ''

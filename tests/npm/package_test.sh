@@ -9,6 +9,10 @@ root=$PWD
 publish "$tarball" "$(basename "$tarball")"
 run_action macOS ARM64 "$release_tag" || fail "the GitHub Action installs the package where the binary does not run"
 prints "${release_tag#v} (commit "
+printf '#!/bin/sh\n' >"$work/binary"
+publish "$work/binary" netsplit-linux-x86_64
+NETSPLIT_SCENARIOS=hook.netsplit.ts run_action Linux X64 "$release_tag" || fail "the GitHub Action installs the binary for real code"
+[ -d "$(sed -n 's/^NETSPLIT_TOOLS=//p' "$work/env")/../esbuild" ] || fail "the GitHub Action gives the binary its tools"
 
 mkdir "$work/a project"
 cd "$work/a project" || exit

@@ -15,5 +15,5 @@ publish() {
 run_action() {
   : >"$work/path"
   RUNNER_OS=$1 RUNNER_ARCH=$2 NETSPLIT_TAG=$3 NETSPLIT_REPOSITORY=owner/netsplit GITHUB_SERVER_URL=file://$work \
-    RUNNER_TEMP=$work GITHUB_PATH=$work/path bash packaging/action/install.sh >"$work/out" 2>"$work/err"
+    RUNNER_TEMP=$work GITHUB_PATH=$work/path GITHUB_ENV=$work/env bash packaging/action/install.sh >"$work/out" 2>"$work/err"
 }
