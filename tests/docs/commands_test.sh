@@ -16,8 +16,7 @@ root=$(cd "$(dirname "$0")/../.." && pwd)
 . "$root/tests/cli/prelude.sh"
 shift
 if [ $# = 0 ]; then
-  set -- "$root/README.md" \
-    "$root"/docs/{learn,teach,designs,tutorial,stuck,verify,checking,counterexamples,searching,judging}.md
+  set -- "$root"/docs/{learn,teach,designs,tutorial,stuck,verify,checking,counterexamples,searching,judging}.md
   (cd "$work" && "$netsplit" test -w echo --node-count 1 --time-limit 0.1 --bin "$root/tests/maelstrom/node.py" >out 2>err)
   if command -v python3 >/dev/null && ! grep -qE 'ptrace is not permitted|restricts ptrace|needs Linux' "$work/err"; then
     set -- "$@" "$root/docs/programs.md"
@@ -99,8 +98,6 @@ for page in "$@"; do
   : >"$work/out"
   : >"$work/err"
   : >"$work/unmatched"
-  # The README checks a history that the reader supplies.
-  printf '{:process 0, :type :%s, :f :%s, :value 1}\n' invoke write ok write invoke read ok read >history.edn
   test_page <"$page" || exit 1
 done
 

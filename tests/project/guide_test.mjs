@@ -37,6 +37,7 @@ function start(t, words) {
 
 test('the guide leads from the bug to its fix, and the fix needs its transaction', () => {
   const [create, find, prove] = blocks('console');
+  assert.ok(readFileSync(here('../../README.md'), 'utf8').includes([...create, ...find].join('\n')), 'the README shows the same');
   follow(create);
   follow(find, '--runs', '60', '--markdown', 'report.md', '--junit', 'report.xml');
   for (const report of ['report.md', 'report.xml']) assert.match(read(report), /User\.credits is 10, but would be 5[^]*route\.ts:9/);
