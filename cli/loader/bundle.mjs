@@ -29,7 +29,7 @@ import { from_runtime, generated, is_library, provide_platform, replace_modules,
 /** @param {string} path */
 const package_of = (path) => /^.*node_modules\/((@[^/]+\/)?[^/]+)/.exec(path)?.[1];
 
-const client_packages = { supabase: /^@supabase\/(supabase|postgrest)-js$/, redis: /^(ioredis|@redis\/client)$/, stripe: /^stripe$/ };
+const client_packages = { supabase: /^@supabase\/(supabase|postgrest)-js$/, redis: /^(ioredis|@redis\/client|@upstash\/redis)$/, stripe: /^stripe$/ };
 
 /**
  * Outside the design's own interpreter, the parts of a test file are only placeholders.

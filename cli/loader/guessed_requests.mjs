@@ -1,6 +1,7 @@
 // Guesses how a route is called, and with which requests, from the text of the project's code.
 
-import { all_of, amount_names, names_in, value_named } from './guessed_values.mjs';
+import { all_of, amount_names, model_named_by, names_in, value_named } from './guessed_values.mjs';
+import { placeholder_id } from './initial_rows.mjs';
 import { InputError, read_source } from './input.mjs';
 import { literal } from './source_text.mjs';
 import { defined_routes } from './test_options.mjs';
@@ -32,7 +33,19 @@ function bracketed(text) {
 }
 
 /** @type {(schema: Schema, name: string) => unknown} */
-const field_value = (schema, name) => /^(is|has)[A-Z_]/.test(name) ? true : amount_names.test(name) && !/id$|token$/i.test(name) ? 1 : value_named(schema, name);
+function field_value(schema, name) {
+  const model = model_named_by(schema, name);
+  if (model) return placeholder_id(model, 1);
+  return /^(is|has)[A-Z_]/.test(name) || (amount_names.test(name) && !/id$|token$/i.test(name) ? 1 : value_named(schema, name));
+}
+
+/** @type {(code: string, schema: Schema, name: string, depth?: number) => unknown} The value is an object if the code reads its fields. */
+function nested_value(code, schema, name, depth = 0) {
+  const fields = depth > 1 ? [] : [
+    ...all_of(code, new RegExp(`\\b${name}\\??\\.(?!length\\b)(\\w+)(?![\\w(])`, 'g')), ...names_in(all_of(code, new RegExp(`\\{([^{}]*)\\} = [\\w.]*\\b${name};`, 'g'))),
+  ];
+  return fields.length === 0 ? field_value(schema, name) : Object.fromEntries(fields.map((field) => [field, nested_value(code, schema, field, depth + 1)]));
+}
 
 /** @type {(schema: Schema, name: string, type: string) => unknown} `type` is the text of a schema for zod. */
 function zod_value(schema, name, type) {
@@ -60,7 +73,9 @@ function body_of(code, schema) {
   return Object.fromEntries(names.map((name) => {
     const element = all_of(code, new RegExp(`\\((?:const |let )?(\\w+) of [\\w.]*\\b${name}\\)|\\b${name}\\.(?:map|forEach|every)\\((?:async )?\\((\\w+)`, 'g')).join('|');
     const fields = element ? all_of(code, new RegExp(`\\b(?:${element})\\.(\\w+)`, 'g')) : [];
-    return [name, element ? [Object.fromEntries(fields.map((field) => [field, field_value(schema, field)]))] : field_value(schema, name)];
+    const [choice] = all_of(code, new RegExp(`\\["([^"]*)"[^\\]]*\\]\\.includes\\([\\w.]*\\b${name}\\)`, 'g'));
+    const is_list = element || new RegExp(`isArray\\([\\w.]*\\b${name}\\)`).test(code);
+    return [name, is_list ? [Object.fromEntries(fields.map((field) => [field, field_value(schema, field)]))] : choice ?? field_value(schema, name)];
   }));
 }
 
@@ -68,13 +83,13 @@ function body_of(code, schema) {
 export function provider_events(code, env, schema) {
   const [header] = all_of(code, /"([\w-]*(?:signature|hmac)[\w-]*)"/gi);
   if (!header && !/\bverifyWebhook\(/.test(code)) return undefined;
-  const type = /(?:\btype|\bevent\w*)\)? ===? "([\w.:-]+)"|case "(\w+[._][\w.]+)"/.exec(code)?.slice(1).find(Boolean) ?? 'event';
-  const data = Object.fromEntries(all_of(code, /\bdata\??\.(\w+)/g).map((name) => [name, field_value(schema, name)]));
+  const [, type_field = 'type', type = 'event'] = /\b(type|event\w*)\)? [!=]==? "([\w.:-]+)"/.exec(code) ?? /\b(type|event\w*)\) \{\s*case "([^"]+)"/.exec(code) ?? [];
+  const data = nested_value(code, schema, 'data');
   const secret = Object.entries(env).find(([name]) => /WEBHOOK|SIGNING/.test(name)) ?? Object.entries(env).find(([name]) => /SECRET/.test(name));
-  const [, hash = 'sha256'] = /createHmac\("(\w+)"/.exec(code) ?? [];
+  const hash = `sha${/"sha-?(1|256|384|512)"/i.exec(code)?.[1] ?? 256}`;
   const is_standard = !header || /^(webhook|svix)-/.test(header);
   const headers = is_standard ? '' : `, headers: (body) => ({ "${header}": hmac("${hash}", ${literal(secret?.[1] ?? 'test')}, body) })`;
-  return [`{ body: ${literal({ ...body_of(code, schema), type, data })}${headers} },`];
+  return [`{ body: ${literal({ ...body_of(code, schema), [type_field]: type, data })}${headers} },`];
 }
 
 /** @type {(code: string, env: Record<string, string>, schema: Schema, entry: Entry) => object[]} */

@@ -24,11 +24,12 @@ export function environment(code) {
     ...all_of(code, /\benv\d*(?:\.([A-Z][A-Z0-9_]+)\b|(?:\[|\.get\()"([A-Z][A-Z0-9_]+)")/g),
     ...names_in(all_of(code, /\{([^{}]*)\} = process\.env\b/g)),
     ...all_of(code, /\b([A-Z][A-Z0-9_]+): [\w.]*\.(?:string|url|email)\((?!.*\.default\((?!""))/g),  // the keys of a schema for zod
+    ...code.includes('Redis.fromEnv(') ? ['UPSTASH_REDIS_REST_URL', 'UPSTASH_REDIS_REST_TOKEN'] : [],
   ];
   let prices = 0;
   /** @type {[RegExp, () => string][]} */
   const rules = [
-    [/SUPABASE\w*_URL/, () => 'https://test.supabase.co'], [/REDIS\w*_URL/, () => 'redis://localhost:6379'],
+    [/SUPABASE\w*_URL/, () => 'https://test.supabase.co'], [/(UPSTASH|KV)\w*_URL/, () => 'https://test.upstash.io'], [/REDIS\w*_URL/, () => 'redis://localhost:6379'],
     [/(WEBHOOK|SIGNING|ENDPOINT)\w*_(SECRET|KEY)/, () => 'whsec_test'], [/PRICE|_PLAN_ID/, () => `price_${++prices}`], [/STRIPE.*KEY/, () => 'sk_test_key'],
     [/^(DATABASE|DIRECT|POSTGRES)\w*_URL/, () => 'postgresql://localhost/test'], [/URL/, () => 'https://example.com'],
     [/EMAIL|FROM/, () => 'shop@example.com'], [/LOG_LEVEL/, () => 'error'], [/PORT$/, () => '1'],
@@ -39,7 +40,7 @@ export function environment(code) {
 }
 
 /** @type {(schema: Schema | null, name: string) => Model | undefined} The model whose id this name holds. */
-const model_named_by = (schema, name) => Object.values(schema?.models ?? {})
+export const model_named_by = (schema, name) => Object.values(schema?.models ?? {})
   .filter((model) => name.replaceAll('_', '').toLowerCase().match(`${model.name.replace(/\W|_/g, '').replace(/ies$/, 'y').replace(/s$/, '').toLowerCase()}s?id$`)).sort((a, b) => b.name.length - a.name.length)[0];
 
 /** @type {(schema: Schema | null, name: string) => string} */

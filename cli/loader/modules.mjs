@@ -82,7 +82,7 @@ export function replace_prisma(build, { prisma_schema: schema }, clients) {
   const client = () => {
     clients.add('prisma');
     return schema ? exporting(`${from_runtime('prisma_client.js')}.prisma_module`)
-      : { errors: [{ text: 'the project uses Prisma, but has no prisma/schema.prisma: name the file with the option schema' }] };
+      : { errors: [{ text: 'the project uses Prisma, but has no prisma/schema.prisma: name the file with the option schema, or in package.json as "prisma": { "schema": "PATH" }' }] };
   };
   build.onResolve({ filter: /^(@prisma\/client|\.prisma\/client)(\/|$)/ }, client);
   build.onResolve({ filter: /^@prisma\/adapter-/ }, () =>

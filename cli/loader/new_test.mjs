@@ -15,10 +15,11 @@ import { supabase_schema } from './supabase_schema.mjs';
 /** @typedef {import('./prisma_schema.mjs').Schema} Schema */
 
 const service_packages = new RegExp('^(resend|nodemailer|postmark|mailgun\\.js|twilio|openai|next-auth|posthog-node|pusher|loops|' +
-  'dodopayments|razorpay|multer|(playwright|puppeteer)[-a-z]*|groq-sdk|@anthropic-ai/sdk|firebase-admin|' +
-  '@(sendgrid|clerk|sentry|slack|aws-sdk|react-email|auth0|segment|getbrevo|mailchimp|upstash|trigger\\.dev)/[^/]+)(/|$)');
-/** @type {Record<string, string>} The functions of Clerk and of NextAuth.js that return the signed-in user. */
-const user_functions = {
+  'dodopayments|bcrypt|sharp|@upstash/(ratelimit|qstash)|razorpay|multer|(playwright|puppeteer)[-a-z]*|groq-sdk|@anthropic-ai/sdk|firebase-admin|' +
+  '@(sendgrid|clerk|sentry|slack|aws-sdk|react-email|auth0|segment|getbrevo|mailchimp|trigger\\.dev)/[^/]+)(/|$)');
+/** @type {Record<string, string>} Clerk and NextAuth.js return the signed-in user, and a rate limit lets the request pass. */
+const known_exports = {
+  Ratelimit: 'stub({ success: true })',
   auth: '() => ({ userId: signedInUser()?.id })', currentUser: 'signedInUser', getServerSession: '() => ({ user: signedInUser() })',
 };
 
@@ -29,13 +30,13 @@ const replacement_lines = (packages) => [...packages].filter(([name]) => service
   const names = names_in(all_of(code, new RegExp(`import[^"';]*\\{([^}]*)\\}${from}`, 'g')).map((list) => list.replace(/\btype \w+/g, '')));
   const is_whole = names.length === 0 || new RegExp(`import\\s+(\\* as )?\\w+(,[^;]*)?${from}`).test(code);
   if (name === 'next-auth' && /\bNextAuth\(/.test(code) && !names.includes('getServerSession'))
-    return `"next-auth": () => ({ auth: ${user_functions.getServerSession}, handlers: {} }),`;
-  return `${key(name)}: ${is_whole ? 'stub()' : `{ ${names.map((one) => `${one}: ${user_functions[one] ?? 'stub()'}`).join(', ')} }`},`;
+    return `"next-auth": () => ({ auth: ${known_exports.getServerSession}, handlers: {} }),`;
+  return `${key(name)}: ${is_whole ? 'stub()' : `{ ${names.map((one) => `${one}: ${known_exports[one] ?? 'stub()'}`).join(', ')} }`},`;
 });
 
 /** @type {(code: string) => string[]} */
 const response_lines = (code) => [
-  ...[...code.matchAll(/\b(?:fetch|axios\w*\.(get|post|put|patch|delete))\(\s*["`](https:\/\/[^"`?]+)[^;]{0,80}?(?:method: "(\w+)"|[;)]|$)/gm)]
+  ...[...code.matchAll(/\b(?:fetch|axios\w*\.(get|post|put|patch|delete))\(\s*["`](https:\/\/[^"`?]+)(?:[^;]{0,300}?\bmethod: "(\w+)")?/g)]
     .map(([, name, url, method]) => `${(name ?? method ?? 'GET').toUpperCase()} ${url.replace(/\$\{[^}]*\}/g, '*')}`).filter((route) => !route.includes('api.stripe.com')),
   ...all_of(code, /\bstripe\w*(?:\(\))?\.((?:checkout\.|billingPortal\.)?\w+)\.create\(/gi)
     .map((name) => `POST /v1/${name.replace('.', '/').replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)}`),

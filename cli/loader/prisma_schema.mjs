@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { InputError, is_file, read_source, relative_path } from './input.mjs';
+import { folders_above, InputError, is_file, read_source, relative_path } from './input.mjs';
 
 /**
  * @typedef {object} Field
@@ -115,8 +115,11 @@ const schema_files = (path) => !statSync(path).isDirectory() ? [path]
 function find_schema(root) {
   const named = ['prisma.config.ts', 'package.json'].map((name) => join(root, name)).filter(is_file)
     .map((file) => /\bschema"?\s*:\s*["']([^"']+)["']/.exec(read_source(file))?.[1] ?? '');
-  return [...named.filter((name) => name.includes('prisma')), 'prisma/schema.prisma', 'schema.prisma', 'prisma/schema']
-    .map((name) => resolve(root, name)).find(existsSync);
+  // In a monorepo, another package has the schema.
+  const packages = folders_above(join(root, 'package.json')).slice(0, 3).map((folder) => join(folder, 'packages')).filter((path) => existsSync(path) && !is_file(path))
+    .flatMap((folder) => readdirSync(folder).sort().map((name) => join(folder, name)));
+  const usual = [root, join(root, 'src'), ...packages].flatMap((folder) => ['prisma/schema.prisma', 'schema.prisma', 'prisma/schema'].map((name) => join(folder, name)));
+  return [...named.filter((name) => name.includes('prisma')).map((name) => resolve(root, name)), ...usual].find(existsSync);
 }
 
 /** @type {(tools: import('./tools.mjs').Tools, root: string, path?: string) => Schema | null} */

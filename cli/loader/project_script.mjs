@@ -70,7 +70,7 @@ export async function project_script(tools, file, design) {
   };
   const data = {
     targets, stripe, reads_ttl, models: schema?.models, enums: schema?.enums, has_database: schema !== null,
-    uses_supabase: clients.has('supabase'), uses_deno: routes.some(is_for_deno),
+    uses_redis: clients.has('redis'), uses_supabase: clients.has('supabase'), uses_deno: routes.some(is_for_deno),
   };
   const code = `const netsplitData = JSON.parse(${json_line(JSON.stringify(data))}); ${bundle.code}\nObject.assign(globalThis, ${JSON.stringify({ netsplitSites: table, netsplitPackages: bundle.package_lines })});\nnetsplitProcess;`;
   return `${text}\n//# project: ${json_line(project)}\n//# process: ${json_line(code)}\n`;

@@ -19,7 +19,7 @@ const price_of = (id) => ({
   recurring: { interval: 'month', interval_count: 1 }, lookup_key: null, nickname: null, metadata: {},
 });
 
-/** @type {Record<string, (price: StripeObject, id: string) => StripeObject>} */
+/** @type {Record<string, (price: StripeObject, id: string, amount: number) => StripeObject>} */
 const templates = {
   'checkout.session': (price, id) => ({
     id: 'cs_1', mode: 'subscription', status: 'complete', payment_status: 'paid', amount_total: 1000, amount_subtotal: 1000,
@@ -47,20 +47,22 @@ const templates = {
       pricing: { price_details: { price: price.id, product: 'prod_1' } },
     }]),
   }),
-  payment_intent: () => ({
-    id: 'pi_1', status: 'succeeded', amount: 1000, amount_received: 1000, currency: 'usd', customer: 'cus_1', latest_charge: 'ch_1',
+  payment_intent: (price, id, amount) => ({
+    id: 'pi_1', status: 'succeeded', amount, amount_received: amount, currency: 'usd', customer: 'cus_1', latest_charge: 'ch_1',
     last_payment_error: null, receipt_email: null, payment_method: 'pm_1', payment_method_types: ['card'],
   }),
   charge: () => ({
     id: 'ch_1', status: 'succeeded', paid: true, amount: 1000, amount_refunded: 0, refunded: false, currency: 'usd', customer: 'cus_1',
     payment_intent: 'pi_1', receipt_url: null, billing_details: { email, name: 'Customer' },
   }),
+  dispute: () => ({ id: 'dp_1', status: 'needs_response', reason: 'fraudulent', amount: 1000, currency: 'usd', charge: 'ch_1', payment_intent: 'pi_1' }),
+  refund: () => ({ id: 're_1', status: 'succeeded', amount: 1000, currency: 'usd', charge: 'ch_1', payment_intent: 'pi_1' }),
   customer: () => ({ id: 'cus_1', email, name: 'Customer' }),
   product: () => ({ id: 'prod_1', name: 'Product', active: true, description: null }),
 };
 
-/** @type {Record<string, StripeObject>} What an event says about its object, unless the test does. */
-const changes_by_type = {
+/** @type {(amount: number) => Record<string, StripeObject>} What an event says about its object, unless the test does. */
+const changes_by_type = (amount) => ({
   'checkout.session.expired': { id: 'cs_0', status: 'expired', payment_status: 'unpaid', subscription: null, payment_intent: null },
   'checkout.session.async_payment_failed': { payment_status: 'unpaid' },
   'checkout.session.async_payment_succeeded': { payment_status: 'paid' },
@@ -69,10 +71,10 @@ const changes_by_type = {
   'customer.subscription.resumed': { status: 'active' },
   'invoice.payment_failed': { id: 'in_2', status: 'open', paid: false, amount_paid: 0, billing_reason: 'subscription_cycle' },
   'payment_intent.payment_failed': { status: 'requires_payment_method', amount_received: 0, last_payment_error: { message: 'Your card was declined.' } },
-  'payment_intent.succeeded': { status: 'succeeded', amount_received: 1000, last_payment_error: null },
+  'payment_intent.succeeded': { status: 'succeeded', amount_received: amount, last_payment_error: null },
   'payment_intent.canceled': { status: 'canceled', amount_received: 0 },
-  'charge.refunded': { refunded: true, amount_refunded: 1000 },
-};
+  'charge.refunded': { refunded: true, amount_refunded: amount },
+});
 
 // One purchase causes these events, often within one second.
 export const purchase_events = [
@@ -85,7 +87,7 @@ export const kind_of = (type) => type.replace(/\.\w+$/, '').replace(/^(customer|
 
 /** @type {(kind: string, changes: StripeObject) => StripeObject} */
 function object_of(kind, { price = 'price_1', ...changes }) {
-  const template = templates[kind]?.(price_of(price), changes.id) ?? { id: `${kind}_1` };
+  const template = templates[kind]?.(price_of(price), changes.id, changes.amount ?? 1000) ?? { id: `${kind}_1` };
   return { object: kind, created: start_s, livemode: false, metadata: {}, ...template, ...changes };
 }
 
@@ -126,7 +128,7 @@ export function stripe_history(given_events, initial = {}) {
   let created = start_s;
   const events = listed.map(({ type, object = {}, sameSecond }, i) => {
     const kind = kind_of(type);
-    const { id = first_id(kind), ...fields } = { ...changes_by_type[type], ...object };
+    const { id = first_id(kind), ...fields } = { ...changes_by_type(object.amount ?? initial[kind]?.amount ?? 1000)[type], ...object };
     const before = state_of(changes)[id] ?? {};
     changes.set(id, [kind, { ...changes.get(id)?.[1] ?? initial[kind], ...fields }]);
     states.push(state_of(changes));

@@ -2,7 +2,7 @@
 declare module 'netsplit:data' {
   const data: {
     targets: any[], stripe: any, models: Record<string, any>, enums: Record<string, string[]>,
-    has_database: boolean, reads_ttl: boolean, uses_deno: boolean, uses_supabase: boolean,
+    has_database: boolean, reads_ttl: boolean, uses_deno: boolean, uses_redis: boolean, uses_supabase: boolean,
   };
   export default data;
 }

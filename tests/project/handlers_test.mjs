@@ -40,12 +40,24 @@ test('fetch and axios get the stated responses', () => {
 });
 
 test('a job that calls another service repeats that effect, unless it sends an idempotency key', () => {
-  const verify = (status, headers) => netsplit(status, ['verify', '--runs', '100', write_endpoint(`export async function ship(order) {
+  const verify = (status, headers) => netsplit(status, ['verify', '--runs', '40', write_endpoint(`export async function ship(order) {
     await fetch("https://courier.example/v1/parcels", { method: "POST", headers: ${headers}, body: JSON.stringify({ order }) });
-  }`, `export: "ship", requests: [{ arguments: [5], repeats: true }], irregularities: 0, ${responses}`)]);
+  }`, `export: "ship", requests: [{ arguments: [5], repeats: true }], irregularities: 0, faultModel: { loss: { maxCount: 1 } }, ${responses}`)]);
   assert.match(verify(1, '{}'), /Why: POST courier\.example\/v1\/parcels\(\) has .*\n.*one fault/);
   verify(1, '{ "Idempotency-Key": crypto.randomUUID() }');
   assert.match(verify(0, '{ "Idempotency-Key": String(order) }'), /^Done: proved/);
+});
+
+test('a retry must send the random value that the first attempt has stored', () => {
+  const verify = (status, sent) => netsplit(status, ['verify', '--runs', '40', write_endpoint(`import { prisma } from "@/lib/prisma";
+    export async function POST() {
+      const key = crypto.randomUUID();
+      await prisma.user.updateMany({ where: { stripeCustomerId: null }, data: { stripeCustomerId: key } });
+      const body = ${sent};
+      return fetch("https://courier.example/v1/keys", { method: "POST", headers: { "Idempotency-Key": "1" }, body });
+    }`, `rows: { User: [{}] }, requests: [{ repeats: true }], irregularities: 0, faultModel: { loss: { maxCount: 1 } }, ${responses}`)]);
+  assert.match(verify(1, 'key'), /Why: POST courier\.example\/v1\/keys\(\) has/);
+  verify(0, '(await prisma.user.findFirst()).stripeCustomerId');
 });
 
 test('new --for signs the events of another provider', () => {

@@ -56,6 +56,16 @@ test("the essay's snippet charges twice because both requests miss the key, and 
   assert.match(verify(0, '{ "Idempotency-Key": key }'), /^Done: proved/);
 });
 
+test('a lasting counter and a refusal with the status 200 are compared too, also over the REST API of Upstash', () => {
+  const verify = (body, requests) => netsplit(1, ['verify', '--runs', '20', write_endpoint(`import { Redis } from "@upstash/redis";
+    const redis = new Redis({ url: "https://test.upstash.io", token: "test" });
+    export async function act(user) { ${body} }`, `export: "act", requests: ${requests}, faultModel: {},`)]);
+  assert.match(verify('await redis.multi().incrby(user, 5).expire(user, 30 * 86400).exec();', '[{ arguments: ["ada"], repeats: true }]'),
+    /redis\["ada"\]\.value is "10", but would be "5"/);
+  assert.match(verify('if (await redis.get("seat")) return { ok: false }; await redis.set("seat", user); return { ok: true };',
+    '[{ arguments: ["ada"] }, { arguments: ["bob"] }]'), /^Broken: handles_concurrency is violated[^]*succeeded is true, but would be false/);
+});
+
 // https://github.com/aws-powertools/powertools-lambda-typescript/issues/5678
 test('Powertools 2.35.0 runs a function twice if its record has no deadline', () => {
   const verify = (status, setup) => netsplit(status, ['verify', '--runs', '20', write_endpoint(`import { createClient } from "redis";

@@ -1,22 +1,28 @@
-// AbortController and AbortSignal.
+// EventTarget, AbortController and AbortSignal.
 
 import EventEmitter from 'events/';
 
 /** @type {(name: string, message: string) => Error} */
 const named_error = (name, message) => Object.assign(new Error(message), { name });
 
-class AbortSignal {
+class EventTarget {
+  #listeners = new EventEmitter().setMaxListeners(0);
+
+  /** @type {(type: string, listener: () => void, options?: { once?: boolean }) => void} */
+  addEventListener(type, listener, options) { this.#listeners[options?.once ? 'once' : 'on'](type, listener); }
+  /** @type {(type: string, listener: () => void) => void} */
+  removeEventListener(type, listener) { this.#listeners.off(type, listener); }
+  /** @param {{ type: string }} event */
+  dispatchEvent(event) { this.#listeners.emit(event.type, event); }
+}
+
+class AbortSignal extends EventTarget {
   aborted = false;
   /** @type {unknown} */
   reason;
   /** @type {((event: object) => void) | null} */
   onabort = null;
-  #listeners = new EventEmitter().setMaxListeners(0);
 
-  /** @type {(type: string, listener: () => void) => void} */
-  addEventListener(type, listener) { this.#listeners.once(type, listener); }
-  /** @type {(type: string, listener: () => void) => void} */
-  removeEventListener(type, listener) { this.#listeners.off(type, listener); }
   throwIfAborted() { if (this.aborted) throw this.reason; }
 
   /** @param {unknown} reason */
@@ -25,7 +31,7 @@ class AbortSignal {
     Object.assign(this, { aborted: true, reason });
     const event = { type: 'abort', target: this };
     this.onabort?.(event);
-    this.#listeners.emit('abort', event);
+    this.dispatchEvent(event);
   }
 
   /** @param {number} delay_ms */
@@ -52,4 +58,4 @@ class AbortController {
   abort(reason) { this.signal._abort(reason); }
 }
 
-Object.assign(globalThis, { AbortController, AbortSignal });
+Object.assign(globalThis, { EventTarget, AbortController, AbortSignal });

@@ -37,7 +37,7 @@ const ignore = () => {};
 export const process = with_others_unsupported('process', {
   /** @type {Record<string, string>} */
   env: { NODE_ENV: 'production' },
-  argv: [], pid: 1, platform: 'linux', arch: 'x64', version: 'v20.0.0', versions: { node: '20.0.0' }, browser: undefined, type: undefined,
+  argv: [], pid: 1, platform: 'linux', arch: 'x64', version: 'v22.0.0', versions: { node: '22.0.0' }, browser: undefined, type: undefined,
   noDeprecation: true, cwd: () => '/', uptime: () => performance.now() / 1000, emitWarning: ignore, on: ignore, once: ignore, off: ignore,
   listeners: () => [], listenerCount: () => 0, getBuiltinModule: undefined, binding: undefined, release: { name: 'node' }, [Symbol.toStringTag]: 'process',
   hrtime: Object.assign(([seconds, nanos] = [0, 0]) => [Math.floor(performance.now() / 1000) - seconds, performance.now() % 1000 * 1e6 - nanos],

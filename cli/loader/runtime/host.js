@@ -63,7 +63,8 @@ export function site_of(method, stack = new Error().stack ?? '') {
 export function place_of(stack = new Error().stack ?? '') {
   /** @type {[number, string][]} */
   const starts = Reflect.get(globalThis, 'netsplitPackages') ?? [];
-  const [name] = [...stack.matchAll(/process\.js:(\d+):/g)].flatMap(([, line]) => starts.filter(([start]) => start <= Number(line)).at(-1)?.[1] || []);
+  const names = [...stack.matchAll(/process\.js:(\d+):/g)].flatMap(([, line]) => starts.filter(([start]) => start <= Number(line)).at(-1)?.[1] || []);
+  const name = host.is_loading ? names.at(-1) : names[0];  // the project imports the outermost one
   const place = [site_of('', stack)?.place, name && `in the package ${name}`].filter(Boolean).join(', ');
   return place && `${place}: `;
 }

@@ -1,7 +1,9 @@
 // Routes each outgoing request to a simulated service. No request reaches a real host.
 
+import project from 'netsplit:data';
 import { call_part, host, refuse, shown } from './host.js';
 import { postgrest_response } from './postgrest.js';
+import { upstash_response } from './redis_commands.js';
 import { test } from './replacements.js';
 import { stripe_response } from './stripe_api.js';
 import { user_response } from './supabase_auth.js';
@@ -45,6 +47,7 @@ export async function send(request) {
   const route = `${method} ${url.origin}${url.pathname}`;
   const stated = Object.entries(test.options.responses ?? {}).find(([pattern]) => matches(pattern, route));
   if (stated) return stated_response(request, stated[1]);
+  if (url.hostname.endsWith('.upstash.io') && project.uses_redis) return upstash_response(request);
   if (url.pathname.startsWith('/rest/v1/')) return postgrest_response(request);
   if (method === 'GET' && url.pathname === '/auth/v1/user') return user_response(request);
   return refuse(`a request to ${url.host}, or to any other real host`, `give its response in the test file: responses: { "${route}": {} }`, site);

@@ -3,12 +3,12 @@
 
 import Decimal from 'decimal.js';
 import project from 'netsplit:data';
-import { shown, site_of, with_others_unsupported } from './host.js';
+import { host, shown, site_of, with_others_unsupported } from './host.js';
 import { execute, in_transaction } from './connection.js';
 import { unique_where_of, where_of } from './prisma_filters.js';
 import { aggregate, query_of, reads_relations, shaped } from './prisma_reads.js';
 import {
-  defined_entries, errors, fail_not_found, invalid_query, nulls, refuse_query, throw_failure, Unsupported, unsupported_query,
+  defined_entries, errors, fail_not_found, FieldReference, invalid_query, nulls, refuse_query, throw_failure, Unsupported, unsupported_query,
 } from './prisma_values.js';
 import { atomic_upsert, create, create_many, find_row, update, update_many, upsert, writes_relations } from './prisma_writes.js';
 
@@ -99,6 +99,7 @@ function lazy_query(model, method, options, own_transaction) {
       if (unknown) (['limit', 'select'].includes(unknown) ? unsupported_query : invalid_query)(`the argument ${unknown} of ${method}`);
       return await operation({ site, text, sent: { count: 0 }, transaction, throw_failure }, model, options);
     } catch (error) {
+      if (error instanceof errors.PrismaClientValidationError && host.request) host.request.report.error = `${site?.place}: ${error.message}`;
       throw error instanceof Unsupported ? refuse_query(error.message, site) : error;
     }
   };
@@ -117,8 +118,9 @@ function lazy_query(model, method, options, own_transaction) {
 /** @type {(transaction?: Scope['transaction']) => Row} */
 const delegates = (transaction) => Object.fromEntries(Object.values(/** @type {Record<string, Model>} */ (project.models)).map((model) => {
   const name = model.client_name;
+  const fields = Object.fromEntries(Object.keys(model.fields).map((column) => [column, new FieldReference(column)]));
   const methods = Object.keys(operations).map((method) => [method, (options = {}) => lazy_query(model, method, options, transaction)]);
-  return [name, with_others_unsupported(`prisma.${name}`, Object.fromEntries(methods), advice)];
+  return [name, with_others_unsupported(`prisma.${name}`, { ...Object.fromEntries(methods), fields }, advice)];
 }));
 
 const unsupported_methods = Object.fromEntries(['$queryRaw', '$queryRawUnsafe', '$executeRaw', '$executeRawUnsafe', '$extends', '$use']

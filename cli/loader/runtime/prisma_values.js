@@ -66,6 +66,12 @@ export function throw_failure(failure, table) {
 export const refuse_query = (what, site) =>
   refuse(`${/Raw/.test(what) ? `SQL text (${what})` : what} in Prisma`, 'move it into a module of its own, and list that module under replace in the test file', site);
 
+// As in { sold: { lt: prisma.show.fields.capacity } }. The database reads it as another column.
+export class FieldReference {
+  /** @param {string} column */
+  constructor(column) { this.column = column; }
+}
+
 export const nulls = { DbNull: { toJSON: () => 'DbNull' }, JsonNull: { toJSON: () => 'JsonNull' }, AnyNull: { toJSON: () => 'AnyNull' } };
 
 /** @type {(value: any) => boolean} */
@@ -79,6 +85,7 @@ export const field_of = (model, name) => Object.hasOwn(model.fields, name) ? mod
 
 /** @type {(name: string, field: Field, value: unknown) => any} */
 export function to_stored(name, field, value) {
+  if (value instanceof FieldReference) return { column: value.column };
   if (value === nulls.DbNull) return null;
   if (field.type === 'Json' && !field.is_list && (value === null || value === nulls.JsonNull)) return 'null';
   return stored_value(field, project.enums, value, {

@@ -10,7 +10,7 @@ import { test } from './replacements.js';
 
 /** @typedef {import('./host.js').ActiveRequest} ActiveRequest */
 
-const missing_globals = /^'(Intl|Blob|File|FormData|\w+Stream|Event|EventTarget|WebAssembly|MessageChannel|navigator|Iterator)' is not defined$/;
+const missing_globals = /^'(Intl|Blob|File|FormData|\w+Stream|Event|WebAssembly|MessageChannel|navigator|Iterator)' is not defined$/;
 const ticks_of_idle_process = 3;
 const body_length_max = 400;  // of a response, in the simulator's state
 

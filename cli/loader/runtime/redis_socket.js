@@ -3,8 +3,8 @@
 
 import { Buffer } from 'buffer/';
 import { Duplex } from 'readable-stream';
-import { call_part, host, refuse, replace_advice, shown, take_site } from './host.js';
-import { checked_command, is_write } from './redis_commands.js';
+import { host, refuse, replace_advice, take_site } from './host.js';
+import { checked_command, execute_command, execute_transaction } from './redis_commands.js';
 
 /** @typedef {string | number | null | { status: string } | { error: string } | any[]} Reply */
 
@@ -120,7 +120,7 @@ class RedisSocket extends Duplex {
       this.#queued.commands.push([name, ...given]);
     }
     if (error || this.#queued) return error ? { error } : { status: 'QUEUED' };
-    const reply = await call_redis('Execute', { command: [name, ...given] }, [[name]], site, shown(given).slice(1, -1));
+    const reply = await execute_command([name, ...given], site);
     if (name !== 'WATCH') return reply;
     this.#watched.push(...reply);
     return ok;
@@ -131,17 +131,8 @@ class RedisSocket extends Duplex {
     const [{ commands = [], is_invalid = false } = {}, watched] = [this.#queued, this.#watched];
     [this.#queued, this.#watched] = [undefined, []];
     if (is_invalid) return { error: 'EXECABORT Transaction discarded because of previous errors.' };
-    return call_redis('Transaction', { commands, watched }, commands, site, commands.map((words) => words.join(' ')).join('; '));
+    return execute_transaction(commands, watched, site);
   }
-}
-
-/** @type {(message: string, fields: object, commands: string[][], site: import('./host.js').Site | undefined, text: string) => Promise<any>} */
-async function call_redis(message, fields, commands, site, text) {
-  if (host.request && commands.some(([name]) => is_write(name))) host.request.report.effects = true;
-  const { result = null, failure } = await call_part({ to: 'redis', message, fields },
-    site ?? { offset: 0, place: '', callee: `redis.${commands[0]?.[0].toLowerCase()}` }, text);
-  if (failure) throw Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });
-  return result;
 }
 
 export const net = { connect: () => new RedisSocket('connect'), createConnection: () => new RedisSocket('connect') };

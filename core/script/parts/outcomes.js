@@ -31,7 +31,7 @@ const messaging_calls = new RegExp("\\.(notify|log|track|capture)([A-Z]\\w*)?$|\
   "\\.send\\w*(Email|Mail|Sms|SMS|Notification|Message|Receipt|Confirmation|Alert)$");
 const messaging_requests = /^\w+ \S*\b(resend|sendgrid|postmarkapp|mailgun|brevo|twilio|slack|discord|telegram|posthog|sentry|segment)\.|\/send[-_]?[\w-]*(e?mail|sms|notification)/i;
 const unused_sessions = /^POST \/v1\/(checkout|billing_portal)\/sessions$/;
-const reading_calls = /\.(get|list|find|retrieve|read|auth|current|is|has|verify)(?!\w*(Or|And)[A-Z])([A-Z]\w*)?$/;
+const reading_calls = /\.(get|list|find|retrieve|read|auth|current|is|has|verify|limit)(?!\w*(Or|And)[A-Z])([A-Z]\w*)?$/;
 const log_tables = /(\b|_)[lL]ogs?$|[a-z]Logs?$/;
 const ledger_tables = /credit|payment|transaction|balance|point|token|usage|wallet|ledger|billing|purchase|order|stock/i;
 const bookkeeping_tables = /(audit(_?trail|_?events?)?|notifications?|(webhook|stripe|processed)_?(events?|webhooks?))$/i;
@@ -42,7 +42,7 @@ const bookkeeping_columns = /^last_?(stripe_?|webhook_?)?event/i;
 const has_minor_name = (place, column = "") => place.endsWith("()")
   ? [messaging_packages, messaging_calls, messaging_requests, unused_sessions, reading_calls].some((pattern) => pattern.test(place.slice(0, -2)))
   : (log_tables.test(place) && !ledger_tables.test(place)) || bookkeeping_tables.test(place) || bookkeeping_columns.test(column) ||
-    (/^request \d$/.test(place) && column === "body");
+    place === "redis.expiring" || (/^request \d$/.test(place) && column === "body");
 
 // Any write changes this column, even one that changes nothing else.
 export const is_update_time = (column = "") => /^updated_?at$/i.test(column);
@@ -181,6 +181,17 @@ class Comparison {
     return { extra, missing: expected.filter((one) => !partners.has(one)) };
   }
 
+  // If the reference run sends a row's generated value to a service, each call must send such a row's value.
+  /** @type {(place: string) => Difference[]} */
+  strayValues(place) {
+    const sent = (this.reference[place] ?? []).map(({ values }) => String(values.call));
+    return Object.entries(this.reference).flatMap(([table, records]) => records.length !== sent.length || table.endsWith("()") ? []
+      : Object.keys(records[0]?.values ?? {}).filter((column) => !this.skips(table, column) && records.every((record) =>
+        is_generated(record, column) && String(record.values[column]).length >= 8 && sent.some((call) => call.includes(record.values[column]))))
+        .flatMap((column) => (this.outcome[place] ?? []).filter(({ call }) => !this.outcome[table]?.some((row) => String(call).includes(row[column])))))
+      .map((record) => surplus(place, record));
+  }
+
   /** @type {(place: string) => Difference[]} */
   differences(place) {
     const { extra, missing } = this.unmatched(place);
@@ -190,14 +201,15 @@ class Comparison {
       const record = take_most_similar(candidates, expected.values);
       if (!record) return lacking(place, expected.values);
       extra.splice(extra.indexOf(record), 1);
-      const row = this.outcome[place].length > 1 && "id" in record ? `${place}[${quoted(record.id)}]` : place;
+      const row = (this.outcome[place].length > 1 || place.startsWith("redis")) && "id" in record ? `${place}[${quoted(record.id)}]` : place;
       return this.columns(place, record, expected).map((column) => {
         const found = changed(`${place}.${column}`, `${row}.${column}`, record[column], expected.values[column]);
         // An id that leads to a different row only repeats that row's own difference.
         return is_generated(expected, column) ? { ...found, harm: -1 } : found;
       });
     });
-    return [...found, ...extra.map((record) => surplus(place, record))];
+    const all = [...found, ...extra.map((record) => surplus(place, record))];
+    return all.length === 0 && place.endsWith("()") ? this.strayValues(place) : all;
   }
 }
 
@@ -218,12 +230,15 @@ const changed = (place, name, value, expected) => {
   const harm = is_amount ? 3 : value === null || expected === null ? 0 : 1;
   return difference(place, "changed", harm)`${name} is ${quoted(value)}, but would be ${quoted(expected)} if each request ran once.`;
 };
+// A row says more than a call, whose meaning is unknown.
+/** @param {string} place */
+const harm_of_record = (place) => place.endsWith("()") ? 1.5 : 2;
 /** @type {(place: string, record: Fields) => Difference} */
 const surplus = (place, record) =>
-  difference(place, "repeated", 2)`${place} has ${quoted(record)}, which it would not have if each request ran once.`;
+  difference(place, "repeated", harm_of_record(place))`${place} has ${quoted(record)}, which it would not have if each request ran once.`;
 /** @type {(place: string, record: Fields) => Difference} */
 const lacking = (place, record) =>
-  difference(place, "lost", 2)`${place} lacks ${quoted(record)}, which it would have if each request ran once.`;
+  difference(place, "lost", harm_of_record(place))`${place} lacks ${quoted(record)}, which it would have if each request ran once.`;
 
 // The most harmful difference comes first.
 /** @type {(outcome: Outcome, reference: Reference, rules: Rules, skips?: Filter) => Difference[]} */

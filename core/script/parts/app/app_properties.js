@@ -17,14 +17,14 @@ const outcome_of = ({ parts }) => {
   const places = {};
   const { db, redis, stripe, services, users } = { ...parts };
   for (const table of db?.disk.tables.keys() ?? []) places[table] = db.storedRows(table);
-  if (redis) places.redis = [...redis.entries].filter(([id]) => !redis.expires(id)).map(([id, value]) => ({ id, value }));
+  if (redis) Object.assign(places, redis.outcome());
   for (const { action, id } of [...stripe?.effects ?? [], ...services?.effects ?? []]) {
     const calls = places[`${action}()`] ??= [];
     if (!idempotent_actions.test(action) || calls.at(-1)?.call !== id) calls.push({ call: id });
   }
   // An unsuccessful request may have taken effect or not, so only a reference run records it.
-  for (const [number, { status, body }] of Object.entries(/** @type {Record<string, any>} */ (users?.responses ?? {}))) {
-    if (is_success(status) || netsplitHost.referenceRun) places[`request ${number}`] = [{ succeeded: is_success(status), body }];
+  for (const [number, response] of Object.entries(/** @type {Record<string, any>} */ (users?.responses ?? {}))) {
+    if (is_success(response) || netsplitHost.referenceRun) places[`request ${number}`] = [{ succeeded: is_success(response), body: response.body }];
   }
   return places;
 };
@@ -32,20 +32,20 @@ const outcome_of = ({ parts }) => {
 // Refuses to test a handler that fails or does nothing, and otherwise returns the remarks on the test.
 /** @type {(targets: { label: string }[], has_users: boolean, requests: Requests, rules: Rules) => [number, string][]} */
 const check_reference = (targets, has_users, requests, rules) => {
-  /** @type {(order: number[]) => { number: number, status: number, _report?: any }[]} */
+  /** @type {(order: number[]) => { number: number, status: number, body?: string, _report?: any }[]} */
   const responses_to = (order) => reference_run("early", requests(order)).responses;
   // A user's request may rightly fail after another one, as for the last item, or need another one first.
   const responses = responses_to(numbers_to(targets.length))
-    .map((response) => has_users && !is_success(response.status) ? responses_to([response.number])[0] : response);
+    .map((response) => has_users && !is_success(response) ? responses_to([response.number])[0] : response);
   const counts = (/** @type {string} */ table) => !rules.is_harmless(table);
-  const reports = responses.map(({ number, status, _report: { error, written = [], misses = [], effects } = {} }) => ({
-    name: targets[number - 1].label.replace(/^(event \d+), (.*)|^(.*), (request \d+)$/, "$1$4 ($2$3)"), status, error,
+  const reports = responses.map(({ number, status, body, _report: { error, written = [], misses = [], effects } = {} }) => ({
+    name: targets[number - 1].label.replace(/^(event \d+), (.*)|^(.*), (request \d+)$/, "$1$4 ($2$3)"), status, body, error,
     has_effect: effects || written.some(counts),
     miss: misses.find((/** @type {{ table: string }} */ { table }) => counts(table))?.text,
   }));
   const advice = (/** @type {string} */ miss) => `${miss} found no row; add one to rows, or change the ${has_users ? "request" : "event"}`;
-  for (const { name, status, error, miss } of reports) {
-    if (is_success(status) && (has_users || status < 300)) continue;
+  for (const { name, status, body, error = body, miss } of reports) {
+    if (is_success({ status, body }) && (has_users || status < 300)) continue;
     netsplitHost.refuse(`even without faults, ${name} gets ${status ? `the status ${status}` : "no response"}` +
       (error ? `: ${error}` : "") + (miss ? `${error ? ";" : ":"} ${advice(miss)}` : ""));
   }

@@ -63,14 +63,21 @@ const orders_of = (numbers, successes) => [
   ...numbers.some((number) => successes.includes(number)) ? [] : [[]],
 ];
 
-/** @type {(outcome: Outcome, rules: Rules) => Outcome} */
-const without_failures = (outcome, rules) =>
-  Object.fromEntries(Object.entries(outcome).filter(([place, [record]]) => !rules.is_result(place) || record.succeeded));
+// The places that differ from any order, if sending all requests at once has an outcome that no order has.
+/** @type {(all: number[], requests: Requests, rules: Rules) => string[]} */
+const places_changed_by_race = (all, requests, rules) => {
+  /** @type {Outcome} */
+  const race = reference_run("early", requests([all_at_once])).places;
+  const successes = all.filter((number) => race[`request ${number}`][0].succeeded);
+  for (const number of all) if (!successes.includes(number)) delete race[`request ${number}`];
+  const by_order = orders_of(all, successes).map((order) => differences(race, reference_for(requests(order)), rules));
+  return by_order.some((found) => found.length === 0) ? [] : by_order.flat().map(({ place }) => place);
+};
 
 /** @type {Judge} */
 export const judge_requests = (outcome, { responses, _seen: seen, _waited_s, _deliveries }, requests, rules, has_expiry) => {
   const all = Object.keys(responses).map(Number);
-  const successes = all.filter((number) => is_success(responses[number].status));
+  const successes = all.filter((number) => is_success(responses[number]));
   const orders = orders_of(all, successes);
   // If time has passed in the run, it may also pass between the requests of a reference run.
   const wait = [...has_expiry ? [expiry_of_keys] : [], ..._waited_s > 0 ? [-_waited_s] : []];
@@ -83,10 +90,8 @@ export const judge_requests = (outcome, { responses, _seen: seen, _waited_s, _de
   if (repeated.length > 0 && compare_with_references(outcome, with_duplicates.map(requests), rules).major.length === 0)
     return { cause: "handlesDuplicates", witness: major[0] };
   // A fault is not the cause where a plain race makes a difference too.
-  const race = seen.swallowed || seen.failure ? reference_run("early", requests([all_at_once])).places : {};
-  const raced = Object.keys(race).length === 0 ? []
-    : compare_with_references(without_failures(race, rules), orders_of(all, all.filter((number) => race[`request ${number}`][0].succeeded)).map(requests), rules).major.map(({ place }) => place);
-  const unexplained = major.find(({ place }) => !raced.includes(place) && !(raced.length > 0 && rules.is_result(place)));
+  const raced = seen.swallowed || seen.failure ? places_changed_by_race(all, requests, rules) : [];
+  const unexplained = major.find(({ place }) => !raced.includes(place));
   if (!unexplained) return { cause: "handlesConcurrency", witness: major[0] };
   const failure = successes.length < all.length ? "failsCleanly" : "recoversOnRetry";
   return { cause: seen.swallowed ? "reportsFailures" : seen.failure ? failure : "handlesConcurrency", witness: unexplained };

@@ -49,7 +49,7 @@ export class Provider extends Sender {
 
   /** @type {Sender["retries"]} */
   retries(number, response, is_retry) {
-    this._seen.reordering ||= number < this._created;
+    this._seen.reordering ||= number < this._created && response._disturbed.length === 0;
     return super.retries(number, response, is_retry);
   }
 

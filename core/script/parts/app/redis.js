@@ -4,6 +4,8 @@ import { Cache } from "../cache.js";
 
 /** @typedef {(redis: Redis, ctx: Context, given: string[]) => unknown} Command */
 
+const day_ms = 86_400_000;
+
 /** @type {(message: string) => never} */
 const fail = (message) => { throw new Failure(`ERR ${message}`); };
 
@@ -17,6 +19,7 @@ const lifetime_ms = (command, text, unit_ms) => integer(text) > 0 ? integer(text
 const increment = (sign) => (redis, ctx, [key, by = "1"]) => {
   const sum = sign * integer(by) + integer(redis.value(key) ?? "0");
   redis.store(ctx, key, String(sum));
+  redis._counters.add(key);
   return sum;
 };
 
@@ -91,12 +94,18 @@ export class Redis extends Cache {
   _versions = new Map();
   /** @type {Map<string, number>} */
   _deadlines = new Map();
-  _has_expired = false;
+  // A run ends only after all keys have expired, so their last values are kept for the comparison.
+  /** @type {Map<string, string>} */
+  _expired = new Map();
+  /** @type {Set<string>} */
+  _counters = new Set();
+  /** @type {Set<string>} The keys that live longer than a day, and so outlast any run. */
+  _lasting = new Set();
   _is_used_after_expiry = false;
 
   /** @type {OnRequest} */
   Execute(ctx, from, { command: [name, ...given] }) {
-    this._is_used_after_expiry = this._has_expired;
+    this._is_used_after_expiry = this._expired.size > 0;
     try {
       return commands[name](this, ctx, given);
     } catch (failure) {
@@ -113,20 +122,22 @@ export class Redis extends Cache {
 
   /** @type {OnRequest} */
   ExpireAll(ctx) {
-    for (const key of [...this._expiring]) this.remove(ctx, key);
+    for (const key of [...this._expiring]) this.expiry(ctx, { key });
     return null;
   }
 
   /** @type {Cache["expiry"]} */
   expiry(ctx, timer) {
-    this._has_expired = true;
+    this._expired.set(timer.key, this.value(timer.key));
     super.expiry(ctx, timer);
   }
 
   /** @type {(ctx: Context, key: string, ttl_ms?: number) => void} */
   expireIn(ctx, key, ttl_ms) {
     this.noteChange(key);
-    this.setExpiry(ctx, key, ttl_ms === undefined ? undefined : `${ttl_ms}ms`);
+    const is_lasting = Number(ttl_ms) > day_ms;
+    this.setExpiry(ctx, key, ttl_ms === undefined || is_lasting ? undefined : `${ttl_ms}ms`);
+    if (is_lasting) for (const keys of [this._lasting, this._expiring]) keys.add(key);
     if (ttl_ms !== undefined && this.options.readsTtl) this._deadlines.set(key, Date.now() + ttl_ms);
   }
 
@@ -141,6 +152,14 @@ export class Redis extends Cache {
     this.noteChange(key);
     this._deadlines.delete(key);
     super.remove(ctx, key);
+  }
+
+  // A key that expires is usually a lock, a rate limit or a cached copy, unless it is a lasting counter.
+  outcome() {
+    const all = [...new Map([...this._expired, ...this.entries])].map(([id, value]) => ({ id, value }));
+    const is_data = (/** @type {{ id: string }} */ { id }) =>
+      (this.entries.has(id) && !this.expires(id)) || (this._counters.has(id) && this._lasting.has(id));
+    return { redis: all.filter(is_data), "redis.expiring": all.filter((entry) => !is_data(entry)) };
   }
 
   /** @param {string} key */

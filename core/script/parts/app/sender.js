@@ -7,14 +7,17 @@ import { rules_of } from "../outcomes.js";
 
 export const start_s = 1_767_225_600;  // usual_start_date_ms in core/run/setup.h
 const retry_delay_s = 30;
+const retry_delay_s_max = 4 * 3600;
 // A sender gives up only on a request that is rejected this often without a fault. Each of these
 // rejections makes it wait ten times as long, so that a lock of a crashed request can expire.
 const rejections_max = 4;
 // The handler's clock in an ordinary run lies between these two; see ../outcomes.js.
 const clock_offsets_ms = { early: 1000, other: 1000, late: 2111 + 12 * 3_600_000, ordinary: 10_000 };
 
-/** @param {number} status */
-export const is_success = (status) => status >= 200 && status < 400;
+// Some endpoints refuse a request with the status 200.
+/** @param {{ status: number, body?: string }} [response] */
+export const is_success = ({ status, body = "" } = { status: 0 }) =>
+  status >= 200 && status < 400 && !/^false$|^\{([^{}]*,)?"(ok|success)":false/.test(body);
 
 // Records the calls that the process makes to another service as effects.
 export class Service extends Api {
@@ -70,7 +73,7 @@ export class Sender extends Service {
   /** @type {(waited_s: number) => void} A request has waited this long for its retries. */
   noteWait() {}
   /** @type {(number: number, response: any, is_retry: boolean) => boolean} */
-  retries(number, { status }) { return !is_success(status) || status >= 300; }
+  retries(number, { status }) { return status < 200 || status >= 300; }
 
   /** @type {(ctx: Context, number: number, delay_us: number, is_duplicate?: boolean) => Promise<void>} */
   async send(ctx, number, delay_us, is_duplicate = false) {
@@ -78,7 +81,9 @@ export class Sender extends Service {
     if (delay_us > 0) await ctx.sleep(delay_us);
     for (let rejections = 0, waited_s = 0; ;) {
       const result = await this.attempt(ctx, number, is_duplicate ? "duplicate" : delay_us > 0 ? "late" : "", waited_s > 0);
-      const delay_s = retry_delay_s * 10 ** rejections;
+      // Each attempt runs the project's code again, so a long outage must not cause many.
+      const backoff = 2 ** Math.max(this._deliveries[number - 1] - 4, 0);
+      const delay_s = Math.min(retry_delay_s * Math.max(10 ** rejections, backoff), retry_delay_s_max);
       // A request may rightly be rejected until an earlier one has been handled.
       if (result === "rejected" && this._pending[0] === number) rejections += 1;
       if (result === "ended" || is_duplicate || rejections === rejections_max) break;
@@ -93,7 +98,7 @@ export class Sender extends Service {
   async attempt(ctx, number, remark, is_retry) {
     const response = await this.request(ctx, number, remark);
     const { is_harmless } = rules_of(this.options);
-    if (!is_success(response.status)) this._seen.failure ||= response._disturbed.length > 0;
+    if (!is_success(response)) this._seen.failure ||= response._disturbed.length > 0;
     else this._seen.swallowed ||= response._disturbed.some((/** @type {string} */ action) => !is_harmless(`${action}()`));
     if (!this.retries(number, response, is_retry)) return "ended";
     return response._disturbed.length > 0 ? "failed" : "rejected";

@@ -42,16 +42,16 @@ export class Users extends Sender {
 
   /** @type {Sender["request"]} */
   async request(ctx, number, remark) {
-    const response = await super.request(ctx, number, remark === "late" ? "" : remark);
-    if (!is_success(this.responses[number]?.status)) this.responses[number] = { status: response.status, body: response._body ?? "" };
-    return response;
+    const { _body: body = "", ...response } = await super.request(ctx, number, remark === "late" ? "" : remark);
+    if (!is_success(this.responses[number])) this.responses[number] = { status: response.status, body };
+    return { ...response, body };
   }
 
   // A status such as 409 is final, unless an earlier attempt may still hold a lock.
   /** @type {Sender["retries"]} */
-  retries(number, { status, _disturbed }, is_retry) {
-    return Boolean(this.options.targets[number - 1].repeats) && !is_success(status) &&
-      (_disturbed.length > 0 || (!is_success(this.responses[number].status) && (status >= 500 || is_retry)));
+  retries(number, { status, body, _disturbed }, is_retry) {
+    return Boolean(this.options.targets[number - 1].repeats) && !is_success({ status, body }) &&
+      (_disturbed.length > 0 || (!is_success(this.responses[number]) && (status >= 500 || is_retry)));
   }
 
   clockLead() { return this._waited_s * this.options.targets.length + 120; }
