@@ -4,11 +4,18 @@
 #include <utility>
 
 #include "core/run/faults/fault_entries.h"
+#include "core/run/script_bundle.h"
 #include "core/search/fuzz/long_run.h"
 #include "core/sim/activity/repetition.h"
 
 namespace netsplit::fuzz {
 namespace {
+
+// The first node of a project's test sends the requests, and its backoff is not the project's.
+bool is_retry_of_sender(const Session& run, const TimerView& timer) {
+  const auto& code = run.setup().code.text;
+  return timer.node == NodeId{0} && code != nullptr && has_project(*code);
+}
 
 constexpr std::uint32_t outage_losses_max = 40;
 constexpr std::uint64_t trial_steps_max = 50'000;
@@ -63,7 +70,7 @@ void note_long_wait(const Session& run, const RunJudge& judge, ScriptCoverage& c
     }
     if (ended->properties()[property.place].standing != PropertyStatus::violated) continue;
     for (const TimerView& timer : run.timers()) {
-      if (timer.due_us != due_us) continue;
+      if (timer.due_us != due_us || is_retry_of_sender(run, timer)) continue;
       std::pair<Time, NodeId>& longest = coverage.awaited_timers[property.place];
       longest = std::max(longest, {timer.due_us - timer.set_us, timer.node});
     }

@@ -47,6 +47,13 @@ export class Provider extends Sender {
 
   noteWait() { this._hours = Math.min(this._hours + 1, clock_hours_max); }
 
+  // An event is out of order if it follows a newer one, or is still on its way when that is created.
+  /** @type {Sender["request"]} */
+  request(ctx, number, remark) {
+    this._seen.reordering ||= number < this._deliveries.length;
+    return super.request(ctx, number, remark);
+  }
+
   /** @type {Sender["retries"]} */
   retries(number, response, is_retry) {
     this._seen.reordering ||= number < this._created && response._disturbed.length === 0;
