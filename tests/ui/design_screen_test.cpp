@@ -393,5 +393,19 @@ TEST_CASE("design: a host without an editor lists the code") {
   CHECK(designer.draws("const saved = await cache.get(order);"));
 }
 
+TEST_CASE("design: a project's files are listed, without an editor and without its bundle") {
+  Designer designer;
+  const std::string project = checkout() +
+                              "\n//# sources:\n//# file: app/route.ts\nconst own: number = 1;"
+                              "\n//# project: {}\n//# process: \"bundled\"\n";
+  REQUIRE(designer.app->open_file(project, "hook.js"));
+  designer.settle();
+  CHECK(designer.app->code_place().w == 0);
+  for (const char* text : {"app/route.ts", "const own: number = 1;", "read-only"})
+    CHECK(designer.draws(text));
+  CHECK_FALSE(designer.draws("bundled"));
+  CHECK_FALSE(designer.draws("cache.get(order)"));
+}
+
 }  // namespace
 }  // namespace netsplit::ui::design_screen_test
