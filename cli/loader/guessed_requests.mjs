@@ -101,7 +101,7 @@ export function user_requests(code, env, schema, { is_function }) {
     /^authorization$/i.test(name) ? secret ? [[name, `Bearer ${secret}`]] : [] : /secret|key/i.test(name) ? [[name, /idempoten/i.test(name) ? 'key_1' : secret ?? 'test']] : []));
   const params = Object.fromEntries([...all_of(code, /\bparams\)?\.(?!get\b)(\w+)/g), ...names_in(all_of(code, /\{([^{}]*)\} = (?:await )?[\w.]*\bparams\b/g))]
     .map((name) => [name, value_named(schema, name)]));
-  const has_user = /\.auth\.get(User|Session|Claims)\(|\b(auth|currentUser|getServerSession)\(|\breq\w*\.user\b/.test(code);
+  const has_user = /\.auth\.get(User|Session|Claims)\(|\b(auth|currentUser|getServerSession)\(|\breq\w*\.user\b|\bjwt\.verify\(/.test(code);
   const repeats = secret !== undefined || Object.keys({ ...body, ...headers }).some((name) => identifying_names.test(name));
   /** @type {(fields: Record<string, any>, number: number) => object | undefined} */
   const numbered = (fields, number) => Object.keys(fields).length === 0 ? undefined : Object.fromEntries(Object.entries(fields).map(([name, value]) =>

@@ -15,7 +15,7 @@ import { supabase_schema } from './supabase_schema.mjs';
 /** @typedef {import('./prisma_schema.mjs').Schema} Schema */
 
 const service_packages = new RegExp('^(resend|nodemailer|postmark|mailgun\\.js|twilio|openai|next-auth|posthog-node|pusher|loops|' +
-  'dodopayments|bcrypt|sharp|@upstash/(ratelimit|qstash)|razorpay|multer|(playwright|puppeteer)[-a-z]*|groq-sdk|@anthropic-ai/sdk|firebase-admin|' +
+  'dodopayments|bcrypt|sharp|jsonwebtoken|@upstash/(ratelimit|qstash)|razorpay|multer|(playwright|puppeteer)[-a-z]*|groq-sdk|@anthropic-ai/sdk|firebase-admin|' +
   '@(sendgrid|clerk|sentry|slack|aws-sdk|react-email|auth0|segment|getbrevo|mailchimp|trigger\\.dev)/[^/]+)(/|$)');
 /** @type {Record<string, string>} Clerk and NextAuth.js return the signed-in user, and a rate limit lets the request pass. */
 const known_exports = {
@@ -29,6 +29,7 @@ const replacement_lines = (packages) => [...packages].filter(([name]) => service
   const code = [...files].map(read_source).join('\n');
   const names = names_in(all_of(code, new RegExp(`import[^"';]*\\{([^}]*)\\}${from}`, 'g')).map((list) => list.replace(/\btype \w+/g, '')));
   const is_whole = names.length === 0 || new RegExp(`import\\s+(\\* as )?\\w+(,[^;]*)?${from}`).test(code);
+  if (name === 'jsonwebtoken') return 'jsonwebtoken: { verify: signedInUser, sign: () => "token" },';
   if (name === 'next-auth' && /\bNextAuth\(/.test(code) && !names.includes('getServerSession'))
     return `"next-auth": () => ({ auth: ${known_exports.getServerSession}, handlers: {} }),`;
   return `${key(name)}: ${is_whole ? 'stub()' : `{ ${names.map((one) => `${one}: ${known_exports[one] ?? 'stub()'}`).join(', ')} }`},`;
