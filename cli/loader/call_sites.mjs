@@ -45,7 +45,7 @@ export function call_sites(bundle, script, root, schema) {
   const database_calls = new Set();
   const own_lines = [];
   /** @type {Map<string, any>} */
-  const by_source = new Map(bundle.map.sources.map((/** @type {string} */ name) => [name, files.get(resolve(root, name))]));
+  const by_source = new Map(bundle.map.sources.map((/** @type {string} */ name) => [name, files.get(resolve(root, name.replace(/(%[0-9A-F]{2})+/g, decodeURIComponent)))]));  // each name is a URL
   for (const [index, code] of bundle.code.split('\n').entries()) {
     const last = /** @type {any} */ (map.findEntry(index, code.length));
     if (last.generatedLine !== index || !by_source.get(last.originalSource) || /^\s*(\w+ = )?(__toESM\()?(init|require)_\w+\(\)/.test(code)) continue;

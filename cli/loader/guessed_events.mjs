@@ -1,6 +1,6 @@
 // Guesses the Stripe events of a test, and their objects, from the text of the project's code.
 
-import { all_of, amount_names, names_in, value_named } from './guessed_values.mjs';
+import { all_of, amount_names, compared_text, names_in, value_named } from './guessed_values.mjs';
 import { literal } from './source_text.mjs';
 import { kind_of, purchase_events } from './stripe_model.mjs';
 
@@ -43,7 +43,7 @@ function with_second_purchase(events, keys) {
  */
 export function stripe_events(code, env, schema) {
   const keys = [...all_of(code, /\bmeta(?:data)?\d*(?:\??\.(\w+)|(?:\?\.)?\["(\w+)"\])/g), ...names_in(all_of(code, /\{([^{}]*)\} = [\w$?.(]*\bmetadata\b/g))];
-  const metadata = Object.fromEntries(keys.map((name) => [name, value_named(schema, name)]));
+  const metadata = Object.fromEntries(keys.map((name) => [name, compared_text(code, name) ?? value_named(schema, name)]));
   const events = with_second_purchase(event_lines(code, env), keys);
   const kinds = [...all_of(events.join(), event_type).map(kind_of), ...all_of(code, /\.(subscription|customer|product|invoice)s\.retrieve\(/g)];
   /** @type {Record<string, Record<string, unknown>>} */

@@ -1,6 +1,6 @@
 // Guesses how a route is called, and with which requests, from the text of the project's code.
 
-import { all_of, amount_names, model_named_by, names_in, value_named } from './guessed_values.mjs';
+import { all_of, amount_names, compared_text, model_named_by, names_in, value_named } from './guessed_values.mjs';
 import { placeholder_id } from './initial_rows.mjs';
 import { InputError, read_source } from './input.mjs';
 import { literal } from './source_text.mjs';
@@ -73,9 +73,8 @@ function body_of(code, schema) {
   return Object.fromEntries(names.map((name) => {
     const element = all_of(code, new RegExp(`\\((?:const |let )?(\\w+) of [\\w.]*\\b${name}\\)|\\b${name}\\.(?:map|forEach|every)\\((?:async )?\\((\\w+)`, 'g')).join('|');
     const fields = element ? all_of(code, new RegExp(`\\b(?:${element})\\.(\\w+)`, 'g')) : [];
-    const [choice] = all_of(code, new RegExp(`\\["([^"]*)"[^\\]]*\\]\\.includes\\([\\w.]*\\b${name}\\)`, 'g'));
     const is_list = element || new RegExp(`isArray\\([\\w.]*\\b${name}\\)`).test(code);
-    return [name, is_list ? [Object.fromEntries(fields.map((field) => [field, field_value(schema, field)]))] : choice ?? field_value(schema, name)];
+    return [name, is_list ? [Object.fromEntries(fields.map((field) => [field, field_value(schema, field)]))] : compared_text(code, name) ?? field_value(schema, name)];
   }));
 }
 
@@ -99,8 +98,10 @@ export function user_requests(code, env, schema, { is_function }) {
   const secret = Object.entries(env).find(([name]) => /CRON/.test(name))?.[1];
   const headers = Object.fromEntries(all_of(code, /\.(?:headers\.get|header)\("([\w-]+)"\)|\.headers\["([\w-]+)"\]/g).flatMap((name) =>
     /^authorization$/i.test(name) ? secret ? [[name, `Bearer ${secret}`]] : [] : /secret|key/i.test(name) ? [[name, /idempoten/i.test(name) ? 'key_1' : secret ?? 'test']] : []));
+  const [table = ''] = all_of(code, /\.from\("(\w+)"\)[^;]*\.eq\("id", (?:params\.)?id\)|\.(\w+)\.\w+\(\{\s*where: \{ id(?:: params\.id)? \}/g);
+  const first_id = value_named(schema, `${table}Id`).replace(/Id_1$/, '_1');
   const params = Object.fromEntries([...all_of(code, /\bparams\)?\.(?!get\b)(\w+)/g), ...names_in(all_of(code, /\{([^{}]*)\} = (?:await )?[\w.]*\bparams\b/g))]
-    .map((name) => [name, value_named(schema, name)]));
+    .map((name) => [name, name === 'id' ? first_id : value_named(schema, name)]));
   const has_user = /\.auth\.get(User|Session|Claims)\(|\b(auth|currentUser|getServerSession)\(|\breq\w*\.user\b|\bjwt\.verify\(/.test(code);
   const repeats = secret !== undefined || Object.keys({ ...body, ...headers }).some((name) => identifying_names.test(name));
   /** @type {(fields: Record<string, any>, number: number) => object | undefined} */

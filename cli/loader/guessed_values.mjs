@@ -55,6 +55,10 @@ export function value_named(schema, name) {
   return choices?.[1] ?? choices?.[0] ?? `${name}_1`;
 }
 
+/** @type {(code: string, name: string) => string | undefined} A text that the code compares this field with. */
+export const compared_text = (code, name) =>
+  all_of(code, new RegExp(`(?<!typeof [\\w.?]*)\\b${name}(?: ===? |\\) \\{\\s*case )"([^"]+)"|\\["([^"]*)"[^\\]]*\\]\\.includes\\([\\w.]*\\b${name}\\)`, 'g'))[0];
+
 /** @type {(schema: Schema, column: string, is_foreign_key?: boolean) => string | undefined} A value that the requests will match. */
 const searched_value = (schema, column, is_foreign_key) => (is_foreign_key ? undefined : stripe_ids.find(([pattern]) => pattern.test(column))?.[1])
   ?? (/id$|email/i.test(column) ? value_named(schema, column) : undefined);

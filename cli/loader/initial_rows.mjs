@@ -26,6 +26,7 @@ function placeholder(schema, model, column, number) {
   if (parent?.relation?.other.join() === 'id') return placeholder_id(schema.models[parent.type], is_unique ? number : 1);
   if (column === 'id') return placeholder_id(model, number);
   if (field.type === 'Int' && /stock|inventory|available|remaining/i.test(column)) return 100;
+  if (field.sql_type === 'date') return day_before_start.slice(0, 10);
   if (field.type === 'String' && field.choices) return field.choices[0];
   if (field.type === 'String') return /email/i.test(column) ? `user${number}@example.com` : `${column}_${number}`;
   return schema.enums[field.type]?.[0] ?? { Boolean: false, DateTime: day_before_start, Json: {} }[field.type] ?? number;

@@ -10,7 +10,7 @@ import { folders_above, InputError, is_file, read_source, relative_path } from '
  * @property {boolean} is_list
  * @property {boolean} is_optional
  * @property {{ value: any } | { call: string, offset_ms?: number }} [default]
- * @property {boolean} [has_no_zone]
+ * @property {string} [sql_type]
  * @property {string[]} [choices]  the values that a check allows
  * @property {boolean} [is_updated_at]
  * @property {number | null} scale  the digits after the point; null for a float
@@ -31,7 +31,7 @@ import { folders_above, InputError, is_file, read_source, relative_path } from '
  * @property {Record<string, Field>} fields
  * @property {Record<string, string[]>} keys  the columns of each unique key, by its name in `where`
  * @property {string[]} [primary_key]  this and the following are only for Supabase
- * @property {Record<string, { columns: string[], where: any[] }>} [partial_keys]
+ * @property {Record<string, { columns: string[], where: any[], caseless?: string[] }>} [partial_keys]
  * @property {Record<string, any[]>} [checks]  the expression of each constraint
  * @property {string[]} [assumptions]  what a verdict says if the handler uses the table
  * @property {boolean} [is_untyped]

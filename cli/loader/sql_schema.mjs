@@ -76,12 +76,22 @@ class Migrations {
   /** @type {(statement: any, table: Table) => void} */
   IndexStmt({ unique, idxname, indexParams, whereClause }, table) {
     if (!unique) return;
-    const columns = indexParams.map((/** @type {any} */ { IndexElem: { name, expr } }) => name ?? column_of(expr?.FuncCall?.args?.[0] ?? expr));
+    /** @type {(call: any) => string | undefined} */
+    const lowered = (call) => /^(lower|upper)$/.test(String(names_of(call?.funcname).at(-1))) ? column_of(call.args[0]) : undefined;
+    /** @type {any[]} */
+    const elements = indexParams.map((/** @type {any} */ { IndexElem }) => IndexElem);
+    const columns = elements.map(({ name, expr }) => name ?? lowered(expr.FuncCall));
     const name = idxname ?? `${table.name}_${columns.join('_')}_idx`;
     const where = whereClause && condition_of(whereClause);
     if (columns.includes(undefined) || (whereClause && !where)) table.assumptions.push(`the unique index ${name} is not enforced`);
-    else if (where) table.partial_keys[name] = { columns, where };
-    else table.keys[name] = columns;
+    else this.add_key(table, name, columns, where, elements.flatMap(({ expr }) => lowered(expr?.FuncCall) ?? []));
+  }
+
+  /** @type {(table: Table, name: string, columns: string[], where?: any[], lowered?: string[]) => void} An upsert can name only a plain key. */
+  add_key(table, name, columns, where, lowered = []) {
+    const caseless = [...lowered, ...columns.filter((column) => table.fields[column]?.sql_type === 'citext')];
+    if (!where && lowered.length === 0) table.keys[name] = columns;
+    if (where || caseless.length > 0) table.partial_keys[name] = { columns, where: where ?? ['and'], caseless };
   }
 
   /** @type {(statement: any, table: Table) => void} */
@@ -135,16 +145,17 @@ class Migrations {
     }
   }
 
-  /** @type {(type_name: any) => Pick<Field, 'type' | 'is_list' | 'scale' | 'has_no_zone'>} */
+  /** @type {(type_name: any) => Pick<Field, 'type' | 'is_list' | 'scale' | 'sql_type'>} */
   typed({ names, typmods, arrayBounds }) {
     const name = qualified(names_of(names).filter((part) => part !== 'pg_catalog'));
     const type = name in this.enums ? name : name === 'numeric' && typmods ? 'Decimal' : types.find(([pattern]) => pattern.test(name))?.[1] ?? 'String';
-    return { type, is_list: Boolean(arrayBounds), scale: type === 'Float' ? null : type === 'Decimal' ? constant_of(typmods[1]) ?? 0 : 0, has_no_zone: name === 'timestamp' };
+    return { type, is_list: Boolean(arrayBounds), scale: type === 'Float' ? null : type === 'Decimal' ? constant_of(typmods[1]) ?? 0 : 0, sql_type: name.replace(/^extensions\./, '') };
   }
 
   /** @type {(table: Table, definition: any) => void} */
   add_column(table, { colname, typeName, constraints = [] }) {
     table.fields[colname] = { ...this.typed(typeName), is_optional: true };
+    if (table.fields[colname].sql_type === 'citext') table.assumptions.push(`a filter on ${table.name}.${colname} respects the letters' case`);
     if (/serial$/.test(String(names_of(typeName.names)))) table.fields[colname].default = { call: 'autoincrement' };
     for (const { Constraint } of constraints) this.add_constraint(table, Constraint, colname);
   }
@@ -164,8 +175,8 @@ class Migrations {
     const name = (/** @type {string} */ ending) => conname ?? [table.name, ...ending === 'pkey' ? [] : columns, ending].filter(Boolean).join('_');
     const kind = contype.replace('CONSTR_', '');
     if (kind === 'NOTNULL' || kind === 'PRIMARY') for (const one of columns) table.fields[one].is_optional = false;
-    if (kind === 'PRIMARY') table.keys[name('pkey')] = table.primary_key = columns;
-    if (kind === 'UNIQUE') table.keys[name('key')] = columns;
+    if (kind === 'PRIMARY') this.add_key(table, name('pkey'), table.primary_key = columns);
+    if (kind === 'UNIQUE') this.add_key(table, name('key'), columns);
     if (kind === 'DEFAULT') this.set_default(table, column, raw_expr);
     if (kind === 'IDENTITY') table.fields[column].default = { call: 'autoincrement' };
     if (kind === 'GENERATED') table.assumptions.push(`the generated column ${table.name}.${column} stays null`);

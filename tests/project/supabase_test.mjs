@@ -40,6 +40,9 @@ const queries = [
   ['orders").select()', 200, []],
   ['seats").upsert({ hall: "h", seat: 1, holder: "u" }).select()', 201, [{ hall: 'h', seat: 1, holder: 'u' }]],
   ['seats").upsert({ hall: "h", seat: 1, holder: "v" }).select("holder")', 201, [{ holder: 'v' }]],
+  ['seats").upsert([{ hall: "h", seat: 2 }, { hall: "h", seat: 2 }])', 500, '21000'],
+  ['claims").insert({ email: "Ada", day: "2026-01-02T10:00:00Z" }).select("day")', 201, [{ day: '2026-01-02' }]],
+  ['claims").insert({ email: "ada", day: "2026-01-02T11:00:00Z" })', 409, '23505'],
   ['notes").insert({ id: 5, text: { a: [1] } }).select("text")', 201, [{ text: { a: [1] } }]],
   ['notes").select("id").eq("id", 5)', 200, [{ id: 5 }]],
 ];
@@ -86,5 +89,6 @@ test('what PostgREST would do, but the subset does not, is refused', () => {
   for (const [code, name] of [
     ['db.rpc("buy")', 'the SQL of the stored procedure buy'], ['db.from("products").select().textSearch("name", "a")', 'the filter fts'],
     ['db.from("notes").upsert({ a: 1 }, { onConflict: "a" })', 'an upsert on a without that unique key'],
-  ]) assert.ok(netsplit(3, ['verify', write_endpoint(route(`await ${code};`))]).startsWith(`Not tested: route.ts:3: Netsplit does not support ${name}`), code);
+  ]) assert.ok(netsplit(3, ['verify', write_endpoint(route(`await ${code};`), '', 'app/[a b]/route.ts')])
+    .startsWith(`Not tested: app/[a b]/route.ts:3: Netsplit does not support ${name}`), code);
 });

@@ -2,7 +2,7 @@
 
 import project from 'netsplit:data';
 import { execute } from './connection.js';
-import { refuse, replace_advice, shown, site_of } from './host.js';
+import { host, refuse, replace_advice, shown, site_of } from './host.js';
 import { call_procedure } from './postgrest_procedures.js';
 import { items_of, query_of, unquoted } from './postgrest_query.js';
 import { new_row, PostgrestError, table_of, throw_failure, to_stored, Unsupported, unsupported_query } from './postgrest_values.js';
@@ -25,7 +25,7 @@ if (project.uses_supabase) {
   });
 }
 
-/** @type {(table: Model, url: URL, columns: string[], preferences: Preferences) => object | undefined} */
+/** @type {(table: Model, url: URL, columns: string[], preferences: Preferences) => { columns: string[], set?: object } | undefined} */
 function conflict_clause(table, url, columns, { resolution }) {
   const wanted = url.searchParams.get('on_conflict')?.split(',').map((name) => unquoted(name.trim())) ?? table.primary_key;
   if (!resolution || !wanted) return undefined;
@@ -44,7 +44,10 @@ function insertion(table, url, body, preferences) {
   const missing = preferences.missing === 'default' ? undefined : null;
   const rows = given.map((row) => new_row(table, Object.fromEntries(columns.flatMap((column) =>
     column in row || missing === null ? [[column, row[column] ?? null]] : []))));
-  return { rows, onConflict: conflict_clause(table, url, columns, preferences) };
+  const onConflict = conflict_clause(table, url, columns, preferences);
+  const keys = rows.map((row) => onConflict?.columns.map((column) => row[column] ?? null) ?? []).filter((key) => !key.includes(null)).map((key) => JSON.stringify(key));
+  if (onConflict?.set && new Set(keys).size < keys.length) PostgrestError.throw('21000', 'ON CONFLICT DO UPDATE command cannot affect row a second time');
+  return { rows, onConflict };
 }
 
 /** @type {(scope: Scope, name: string, request: import('./network.js').Outgoing) => Promise<Response>} */
@@ -111,6 +114,7 @@ export async function postgrest_response(request) {
     if (error instanceof Unsupported) refuse(`${error.message} in Supabase`, String(error.cause ?? replace_advice), own_site);
     if (!(error instanceof PostgrestError)) throw error;
     const { code, message, details, status } = /** @type {any} */ (error);
+    if (host.request && code !== 'PGRST116') host.request.report.error = `${site.place}: ${message}`;  // the handler may hide it
     return Response.json({ code, details, hint: null, message }, { status });
   }
 }

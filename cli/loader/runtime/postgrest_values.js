@@ -14,7 +14,7 @@ import { stored_value, untyped_table } from './stored_values.js';
 export class PostgrestError extends Error {
   /** @type {(code: string, message: string, details?: string) => never} */
   static throw(code, message, details) {
-    const status = { 23503: 409, 23505: 409, PGRST116: 406, PGRST201: 300, '40001': 500, '40P01': 500 }[code] ?? 400;
+    const status = /affect row/.test(message) ? 500 : { 23503: 409, 23505: 409, PGRST116: 406, PGRST201: 300, '40001': 500, '40P01': 500 }[code] ?? 400;
     throw Object.assign(new PostgrestError(message), { code, status, details: details ?? null });
   }
 }
@@ -56,7 +56,7 @@ function coerced(field, value) {
     case 'DateTime':
       if (/^now(\(\))?$/.test(text)) return new Date();
       return /^\d{4}-\d\d-\d\d/.test(text) ? new Date(text.replace(/ (?=\d\d:\d\d$)/, text.includes('T') ? '+' : 'T').replace(' ', 'T').replace(/(T[\d:.]+)$/, '$1Z')) : NaN;
-    default: return text;
+    default: return field.sql_type === 'date' ? text.replace(/^(\d{4}-\d\d-\d\d)[T ].*/, '$1') : text;
   }
 }
 
@@ -75,7 +75,7 @@ export function from_stored(field, value = null) {
   if (value === null) return null;
   if (Array.isArray(value)) return value.map((one) => from_stored(field, one));
   if (typeof value === 'object') return 'json' in value ? JSON.parse(value.json) : Number(value.decimal);
-  if (field.type === 'DateTime') return value.replace(/\.?0*Z$/, field.has_no_zone ? '' : '+00:00');
+  if (field.type === 'DateTime') return value.replace(/\.?0*Z$/, field.sql_type === 'timestamp' ? '' : '+00:00');
   return field.type === 'Json' ? JSON.parse(value) : value;
 }
 

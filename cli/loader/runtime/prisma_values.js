@@ -112,7 +112,7 @@ export function from_stored(field, value) {
 // A cuid begins with the time, so later ids sort after earlier ones.
 const time_ordered_id = () => `c${Date.now().toString(36)}${randomUUID().replaceAll('-', '').slice(0, 16)}`;
 /** @type {Record<string, () => unknown>} */
-const generators = { now: () => new Date(), uuid: randomUUID, cuid: time_ordered_id, ulid: time_ordered_id, nanoid: time_ordered_id };
+const generators = { now: () => new Date(), uuid: randomUUID, auto: randomUUID, cuid: time_ordered_id, ulid: time_ordered_id, nanoid: time_ordered_id };
 
 /** @type {(name: string, field: Field) => unknown} The value of a column that `create` leaves out. */
 export function default_value(name, field) {

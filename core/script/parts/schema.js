@@ -3,7 +3,7 @@ import { checked } from "netsplit/parts";
 import { conditions_of, is_object, is_record, matches, rejected } from "./query.js";
 
 /** @typedef {Record<string, any>} Schema  the database's options */
-/** @typedef {{ columns: string[], where: Record<string, any> }} UniqueKey */
+/** @typedef {{ columns: string[], where: Record<string, any>, caseless?: string[] }} UniqueKey */
 
 /** @type {(list: unknown) => list is string[]} */
 const is_names = (list) => Array.isArray(list) && list.every((name) => typeof name === "string");
@@ -12,14 +12,14 @@ const is_names = (list) => Array.isArray(list) && list.every((name) => typeof na
 /** @type {(schema: Schema, table: string) => UniqueKey[]} */
 export const unique_keys = (schema, table) =>
   ["id", schema.unique[table] ?? []].flat().map((key) => {
-    const { columns, where = {} } = is_object(key) ? key : { columns: key };
-    return { columns: [columns].flat(), where };
+    const { columns, where = {}, caseless } = is_object(key) ? key : { columns: key };
+    return { columns: [columns].flat(), where, ...Array.isArray(where) && caseless && { caseless } };  // see app/sql_database.js
   });
 
 // Returns null if the key does not apply to the row.
 /** @type {(key: UniqueKey, row: TableRow) => unknown[] | null} */
-export const key_values = ({ columns, where }, row) => {
-  const values = columns.map((column) => row[column] ?? null);
+export const key_values = ({ columns, where, caseless }, row) => {
+  const values = columns.map((column) => (caseless?.includes(column) ? row[column]?.toLowerCase() : row[column]) ?? null);
   return values.length === 0 || values.includes(null) || !matches(row, where) ? null : values;
 };
 

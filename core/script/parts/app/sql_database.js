@@ -60,7 +60,7 @@ const time_after = (now, others) => {
 export class SqlDatabase extends Database {
   static options = { ...Database.options, foreignKeys: /** @type {ForeignKey[]} */ ([]), checks: {} };
 
-  // The condition of a partial key is an expression here.
+  // The condition of a partial key is an expression here, and such a key may list columns as `caseless`.
   /** @param {Fields} options */
   static check(options) {
     const unique = Object.entries(options.unique).map(([table, keys]) => [table, keys.filter(Array.isArray)]);

@@ -8,3 +8,6 @@ do $$ begin
     alter table products add constraint cheap check (price < 100);
   end if;
 end $$;
+
+create table claims (email text, day date);
+create unique index on claims (lower(email), day);
