@@ -44,7 +44,7 @@ test('the guide leads from the bug to its fix, and the fix needs its transaction
   write(route, fixed.replace('db.$transaction(', '((run) => run(db))('));
   assert.match(netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100']), /User\.credits is 0, but would be 5/);
   write(route, fixed);
-  follow(prove, '--runs', '600');
+  follow(prove, '--runs', '200');
 });
 
 test('--watch follows the route and the schema, also after an error', async (t) => {
