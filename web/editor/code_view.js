@@ -53,6 +53,7 @@ export function code_state(doc, ...more) {
 /** @type {(view: EditorView, text: string) => void} As one change of what differs, which is brought into view. */
 export function rewrite(view, text) {
   const old = view.state.doc.toString();
+  if (old === text) return;
   const most = Math.min(old.length, text.length);
   let from = 0, tail = 0;
   while (from < most && old[from] === text[from]) ++from;

@@ -55,7 +55,6 @@ let wants_focus = false;
 let shown = { run: -1, ran: '', fault: '', place: '', open: false };
 let window_place = { x: 0, y: 0, width: 0, height: 0, zoom: 1 };  // what the window leaves free
 let beside_result = false;
-let visible_text = view.state.doc;  // as it was when the editor was last visible
 let is_editing = false;  // from a keystroke until the next click or Verify
 let revealed = { has_fault: false, step: '' };  // the marks that have been scrolled into view
 /** @type {Mirror['challenge']} */
@@ -418,10 +417,6 @@ function place(x, y, width, height, zoom) {
   fit();
   const appears = host.hidden && width > 0;
   host.hidden = width === 0;
-  // CodeMirror takes a hidden editor to be scrolled to its end, and stays there if the text changes.
-  if (appears && view.state.doc !== visible_text)
-    view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head, { y: 'center' }) });
-  if (!host.hidden) visible_text = view.state.doc;
   if (appears) queueMicrotask(() => follow(netsplit.mirror()));  // once the window has finished its frame
   if (!wants_focus || host.hidden) return;
   wants_focus = false;
