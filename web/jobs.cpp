@@ -17,6 +17,10 @@ EM_JS(int, js_job_memory, (), { return netsplit.job_memory(); });
 EM_JS(void, js_start_job, (int number, const char* request),
       { netsplit.start_job(number, UTF8ToString(request)); });
 EM_JS(void, js_cancel_job, (int number), { netsplit.cancel_job(number); });
+EM_JS(void, js_take_job_news, (char* into), {
+  HEAPU8.set(netsplit.job_news, into);
+  netsplit.job_news = null;
+});
 
 namespace netsplit::web {
 namespace {
@@ -56,8 +60,10 @@ std::shared_ptr<ui::Jobs> jobs_in_workers() {
 
 extern "C" {
 
-EMSCRIPTEN_KEEPALIVE void page_job_news(int job, const char* text) {
-  netsplit::web::news[job] = text;
+EMSCRIPTEN_KEEPALIVE void page_job_news(int job, int bytes) {
+  std::string& text = netsplit::web::news[job];
+  text.resize(static_cast<std::size_t>(bytes));
+  js_take_job_news(text.data());
   netsplit::web::wake();
 }
 

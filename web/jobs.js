@@ -30,7 +30,11 @@
     const fail = (sentence) => {
       if (over(number)) news(JSON.stringify({ error: sentence }));
     };
-    const news = (text) => Module.ccall('page_job_news', null, ['number', 'string'], [number, text]);
+    // ccall would put the text on the stack, and a project's findings are larger than that.
+    const news = (text) => {
+      netsplit.job_news = new TextEncoder().encode(text);
+      Module._page_job_news(number, netsplit.job_news.length);
+    };
     worker.onmessage = ({ data }) => {
       const wanted = workers.has(number);  // a cancelled one may have spoken before it ended
       if (data.over) over(number);

@@ -52,6 +52,8 @@ void link_part(Workspace& workspace, ShareState& state, Column& column) {
     if (text->empty()) return share_note(column, std::string(t("There is no result to copy.")));
     return copy_row(workspace, state, column, "share.link", *text);
   }
+  if (is_project(workspace))
+    return share_note(column, std::string(t("A share link never contains a project's source.")));
   if (workspace.shared_link.empty()) {
     return share_note(
         column,

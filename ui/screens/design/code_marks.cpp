@@ -1,6 +1,7 @@
 #include "ui/screens/design/code_marks.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstddef>
 #include <iterator>
 #include <set>
@@ -46,6 +47,17 @@ std::vector<CodeMark> marks_of_calls(const std::vector<JobCall>& calls, std::str
   return marks;
 }
 
+// The line in the bundle for a place such as "app/route.ts:14", or 0.
+int line_in_project(std::string_view bundle, const std::string& place) {
+  const std::size_t colon = std::min(place.rfind(':'), place.size());
+  int line = 0;
+  if (colon < place.size()) std::from_chars(&place[colon + 1], place.data() + place.size(), line);
+  for (const BundledFile& file : bundled_files(readable_code(bundle))) {
+    if (file.path == place.substr(0, colon)) return file.lines_before + line;
+  }
+  return 0;
+}
+
 void draw_code_mark(Surface surface, const CodeMark& mark, const Rect& row) {
   using Kind = CodeMark::Kind;
   const Palette& p = palette();
@@ -82,15 +94,20 @@ std::vector<CodeMark> code_marks(const Workspace& workspace, const DesignLoop& l
       marks.push_back(
           {line, CodeMark::Kind::fault, std::string(t("The violation involves this line"))});
   }
+  const std::vector<ExplainedStep>& steps = explanation->steps;
+  const auto line_of = [&](std::size_t row) {
+    return is_project(workspace) ? line_in_project(*code_of(workspace), steps[row].place.english())
+                                 : steps[row].line;
+  };
   std::size_t row = workspace.sequence.row;
   // A project has many files, so its listing opens at the last call.
-  if (row >= explanation->steps.size() && is_project(workspace)) {
-    for (std::size_t i = 0; i < explanation->steps.size(); ++i)
-      row = explanation->steps[i].line > 0 ? i : row;
+  if (row >= steps.size() && !steps.empty() && is_project(workspace)) {
+    row = steps.size() - 1;
+    while (row > 0 && line_of(row) == 0) --row;
   }
-  if (row < explanation->steps.size() && explanation->steps[row].line > 0) {
-    marks.push_back({explanation->steps[row].line, CodeMark::Kind::step,
-                     t("Step {} of {}", {row + 1, explanation->steps.size()})});
+  if (row < steps.size() && line_of(row) > 0) {
+    marks.push_back(
+        {line_of(row), CodeMark::Kind::step, t("Step {} of {}", {row + 1, steps.size()})});
   }
   return marks;
 }
