@@ -18,6 +18,7 @@ export async function run_program(clients, seed, print) {
   let state = seed * 7919;
   const pick = (...choices) => choices[(state = state * 48_271 % 2_147_483_647) % choices.length];
   const plain = (reply) => reply instanceof Error ? reply.message : Array.isArray(reply) ? reply.map(plain) : reply > 1000 ? Math.round(reply / 1000) : reply;
+  for (const client of clients) await client.send(['UNWATCH']);
   await clients[0].send(['DEL', 'a', 'b', 'c']);
   for (let step = 0; step < 40; ++step) {
     const client = pick(...clients);
