@@ -89,8 +89,11 @@ picture::Picture record_figure(Workspace& workspace, float width_css, int height
 
 void draw_window(Workspace& workspace, ImVec2 size, const std::function<void()>& draw_dialog) {
   if (workspace.awaits_figure) return draw_figure_notice(workspace, size);
-  workspace.screen->draw(workspace, {0, 0, size.x, size.y - draw_authors_caption(workspace, size)});
-  if (draw_dialog) draw_dialog();
+  workspace.while_drawing([&] {
+    const float caption_height = draw_authors_caption(workspace, size);
+    workspace.screen->draw(workspace, {0, 0, size.x, size.y - caption_height});
+    if (draw_dialog) draw_dialog();
+  });
   // Over a sequence diagram, a toast stays clear of the names and the verdict.
   Rect toast_place = workspace.places.canvas;
   if (workspace.sequence.is_open) toast_place = {toast_place.x, px(120), toast_place.w, px(160)};

@@ -36,14 +36,14 @@ void header(Workspace& workspace, const Rect& rect, float top) {
               .tip = t("Redo"),
               .plain = true,
               .enabled = workspace.undo_stack.can_redo()}))
-    workspace.redo();
+    workspace.command("redo", {});
   x -= side;
   if (button(workspace.controls, "edit.undo", {x, y, side, side},
              {.icon = Icon::undo,
               .tip = t("Undo"),
               .plain = true,
               .enabled = workspace.undo_stack.can_undo()}))
-    workspace.undo();
+    workspace.command("undo", {});
 }
 
 void tabs(Workspace& workspace, Section& shown, const Rect& rect) {
@@ -90,7 +90,6 @@ void sections(Editing& edit, Section section) {
 }
 
 void make_change(Editing& edit) {
-  if (!edit.changed) return;
   const Status done = edit.workspace.edit(std::move(*edit.changed));
   if (done) return;
   const std::string sentence = as_sentence(translated(done.error_phrase()));
@@ -151,7 +150,7 @@ void editor_drawer(Workspace& workspace, EditorState& state, Section& section, f
   ImGui::Dummy({1, 1});
   left_edge(body.y, body.bottom());
   end_region();
-  make_change(edit);
+  if (edit.changed) workspace.after_drawing([edit]() mutable { make_change(edit); });
 }
 
 Rect labelled(Editing& edit, std::string_view label) {

@@ -421,7 +421,7 @@ void edit_lesson(Editing& edit) {
   const std::string now = clock_text(workspace.timeline->cursor_us());
   if (!edit.changed &&
       wide_button(edit, "lesson.add", Icon::plus, t("Add a step here, at {}", {now})))
-    return workspace.add_lesson_step();
+    workspace.after_drawing([&workspace] { workspace.add_lesson_step(); });
   edit.column.skip(10);
   if (!edit.changed && !lesson.empty()) takeaway_rows(edit, lesson);
   if (!edit.changed && workspace.scenario.lesson_view != LessonDetail{} &&

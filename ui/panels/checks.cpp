@@ -370,7 +370,7 @@ void way_back(Workspace& workspace, Column& column) {
   const bool back = button(workspace.controls, "check.back", r,
                            {.icon = Icon::step_back, .label = t("Back to \"{}\"", {home.title})});
   column.end_card();
-  if (back) workspace.leave_found();
+  if (back) workspace.after_drawing([&workspace] { workspace.leave_found(); });
 }
 
 void verify_progress(Workspace& workspace, Column& column, const CheckerTask& task) {

@@ -377,7 +377,7 @@ void Compare::frame(Workspace& workspace, const Rect& rect) {
     if (where.w < px(40)) continue;
     const std::size_t lines = variant.run.session().setup().script.size();
     variant.run.controls.begin_frame();
-    variant.canvas.frame(variant.run, where);
+    variant.run.while_drawing([&] { variant.canvas.frame(variant.run, where); });
     const bool acted = variant.run.session().setup().script.size() != lines;
     if (acted && !pushed) hand_over(workspace, variant);
     pushed = pushed || acted;

@@ -84,7 +84,7 @@ void task_card(Workspace& workspace, Column& column, const LessonStep& step) {
     const ButtonLook show{.label = t("Show me"), .type = Type::caption};
     const float w = button_width(show);
     if (button(workspace.controls, "lesson.show", {row.x, row.y, w, row.h}, show))
-      show_task(workspace);
+      workspace.after_drawing([&workspace] { show_task(workspace); });
     const ButtonLook pass{
         .label = t("Skip this task"), .plain = true, .left = true, .type = Type::caption};
     Rect rest{row.x + w + px(6), row.y, row.w - w - px(6), row.h};
@@ -221,7 +221,8 @@ void first_step(Workspace& workspace, Column& column) {
   const std::string label = t("Add a step here, at {}", {now});
   const ButtonLook look{.icon = Icon::plus, .label = label, .left = true, .type = Type::caption};
   const Rect row = column.take(button_height(look, column.width(), row_height(workspace)));
-  if (button(workspace.controls, "lesson.first", row, look)) workspace.add_lesson_step();
+  if (button(workspace.controls, "lesson.first", row, look))
+    workspace.after_drawing([&workspace] { workspace.add_lesson_step(); });
   column.skip(10);
 }
 
@@ -259,7 +260,7 @@ void stagings_panel(Workspace& workspace, Column& column) {
 }
 
 // True when another experiment was opened.
-bool next_one(Workspace& workspace, Column& column, std::string_view name, std::string_view heading,
+void next_one(Workspace& workspace, Column& column, std::string_view name, std::string_view heading,
               const Scenario& next) {
   column.skip(6);
   column.heading(heading);
@@ -268,10 +269,7 @@ bool next_one(Workspace& workspace, Column& column, std::string_view name, std::
                         .left = true,
                         .type = Type::caption};
   const Rect row = column.take(button_height(look, column.width(), row_height(workspace)));
-  if (!button(workspace.controls, name, row, look)) return false;
-  const Status opened = workspace.open_scenario(next.id);
-  if (!opened) workspace.say_toast(opened.error_phrase(), Tone::bad);
-  return true;
+  if (button(workspace.controls, name, row, look)) workspace.command("open", next.id);
 }
 
 void next_panel(Workspace& workspace, Column& column) {
@@ -280,9 +278,8 @@ void next_panel(Workspace& workspace, Column& column) {
   const CourseStep* step = next_in_course(workspace.scenario.id);
   const Scenario* lesson = step == nullptr ? nullptr : find_scenario(step->scenario);
   const bool is_same = lesson != nullptr && next != nullptr && lesson->id == next->id;
-  if (lesson != nullptr && !is_same &&
-      next_one(workspace, column, "next_lesson", t("Next in the course"), *lesson))
-    return;
+  if (lesson != nullptr && !is_same)
+    next_one(workspace, column, "next_lesson", t("Next in the course"), *lesson);
   if (next != nullptr)
     next_one(workspace, column, "next",
              is_same ? t("Next in the course") : t("Next in the library"), *next);

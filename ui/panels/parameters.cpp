@@ -89,13 +89,14 @@ float control_row_height(const Scene& scene) {
 void knob_rows(RunDocument& document, Column& column, const std::vector<Knob>& knobs) {
   for (const Knob& knob : knobs) {
     const ParameterInfo* info = find_setting(document.session().protocol(), knob.name);
-    if (info == nullptr) continue;  // a button has opened another protocol earlier in this frame
+    if (info == nullptr) continue;
     const std::int64_t current = setting_value(document.session().setup(), *info);
     const std::int64_t chosen =
         knob_row(document, knob, *info, column.take(control_row_height(document)));
     document.controls.describe("set." + knob.name, knob_title(document.scenario, knob),
                                knob_value_text(*info, current));
-    if (chosen != current) document.set_parameter(*info, chosen);
+    if (chosen != current)
+      document.after_drawing([&document, info, chosen] { document.set_parameter(*info, chosen); });
   }
 }
 

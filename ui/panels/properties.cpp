@@ -167,7 +167,8 @@ bool finding_line(RunDocument& document, Column& column, const PropertyState& st
     tip(finding.why.empty() ? std::string(t("Run this change as a new branch"))
                             : translated(finding.why));
   if (!touch.pressed) return false;
-  document.try_change(change, what_if.saves() ? what_if.unchanged().first_us : finding.at_us);
+  const Time at_us = what_if.saves() ? what_if.unchanged().first_us : finding.at_us;
+  document.after_drawing([&document, change, at_us] { document.try_change(change, at_us); });
   return true;
 }
 

@@ -157,6 +157,10 @@ void press_keys(Workspace& workspace, bool control) {
 }
 
 void Workspace::command(std::string_view name, std::string_view argument) {
+  if (is_drawing()) {
+    return after_drawing(
+        [this, name = std::string(name), value = std::string(argument)] { command(name, value); });
+  }
   split_call(name, argument);
   touched_s = now_s;
   // The editor sends `handler` by itself, and a link opens paused anyway.

@@ -40,6 +40,10 @@ Phrase branch_notice(const OpenRun& run, BranchId left) {
 bool RunDocument::apply(Input input, Time for_us) { return apply_all({std::move(input)}, for_us); }
 
 bool RunDocument::apply_all(std::vector<Input> inputs, Time for_us) {
+  if (is_drawing() && !inputs.empty()) {
+    after_drawing([this, inputs, for_us] { apply_all(inputs, for_us); });
+    return true;
+  }
   const BranchId before = timeline->branch();
   UndoState was = work();
   const std::uint64_t from = timeline->cursor_step();

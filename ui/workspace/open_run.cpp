@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <utility>
 
+#include "core/base/assert.h"
 #include "core/base/names.h"
 #include "core/library/share_link_check.h"
 #include "core/programs/recording/recording.h"
@@ -14,11 +15,30 @@
 
 namespace netsplit::ui {
 
+void OpenRun::while_drawing(FunctionRef<void()> draw) {
+  const bool is_nested = std::exchange(is_drawing_, true);  // a dialog may draw a preview
+  draw();
+  if (is_nested) return;
+  is_drawing_ = false;
+  for (const std::function<void()>& change : std::exchange(waiting_changes_, {})) change();
+}
+
+void OpenRun::after_drawing(std::function<void()> change) {
+  if (!is_drawing_) return change();
+  waiting_changes_.push_back(std::move(change));
+}
+
+__attribute__((noinline)) Timeline& OpenRun::owned_timeline() {
+  NETSPLIT_ASSERT(!is_drawing_);
+  return *timeline.owned_;
+}
+
 bool OpenRun::jump_to_lesson_step(const LessonStep& step) {
   return seek_begin(owned_timeline(), step);
 }
 
 void OpenRun::replace_timeline(Timeline run) {
+  NETSPLIT_ASSERT(!is_drawing_);
   timeline.owned_.emplace(std::move(run));
   begin_generation();
 }
@@ -35,6 +55,7 @@ Status OpenRun::restart_for_task(const Task& task) {
 }
 
 void OpenRun::adopt_scenario(Scenario other) {
+  NETSPLIT_ASSERT(!is_drawing_);
   scenario = std::move(other);
   begin_generation();
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -90,13 +91,22 @@ struct OpenRun : RunState {
   // For a screen that moves the cursor itself, instead of letting playback move it.
   void report_motion(bool is_moving) { is_playing_ = is_moving; }
 
+  // Drawing code holds references into the run and into `moment`, which a seek or an edit replaces.
+  // So nothing moves or changes the run inside `draw`: commands, inputs, seeks and play() wait
+  // until it has returned, and every other change must be passed to after_drawing().
+  void while_drawing(FunctionRef<void()> draw);
+  bool is_drawing() const { return is_drawing_; }
+  // Makes the change at once if the run is not being drawn.
+  void after_drawing(std::function<void()> change);
+
   // These finish within the call, unlike the seeks of Playback. They do not change the run, and
   // they return what Timeline's seek_time, seek_step, run_ahead and run_ahead_to return.
   bool jump_to_time(Time time_us) { return owned_timeline().seek_time(time_us); }
   bool jump_to_step(std::uint64_t step) { return owned_timeline().seek_step(step); }
-  bool simulate_ahead(std::uint64_t steps_max) { return owned_timeline().run_ahead(steps_max); }
+  // These two leave the cursor's session alone, so drawing code may call them.
+  bool simulate_ahead(std::uint64_t steps_max) { return timeline.owned_->run_ahead(steps_max); }
   bool simulate_to(Time time_us, std::uint64_t steps_max) {
-    return owned_timeline().run_ahead_to(time_us, steps_max);
+    return timeline.owned_->run_ahead_to(time_us, steps_max);
   }
   // Returns false if the lesson's step never begins.
   bool jump_to_lesson_step(const LessonStep& step);
@@ -111,7 +121,8 @@ struct OpenRun : RunState {
   Status discard_branch(BranchId id) { return owned_timeline().delete_branch(id); }
 
  protected:
-  Timeline& owned_timeline() { return *timeline.owned_; }
+  // Requires: the run is not being drawn.
+  Timeline& owned_timeline();
   void start_playing() { is_playing_ = true; }
   // Shows another scenario with the same timeline, and begins a new generation.
   void adopt_scenario(Scenario other);
@@ -120,6 +131,8 @@ struct OpenRun : RunState {
  private:
   std::uint64_t generation_ = 0;
   bool is_playing_ = false;
+  bool is_drawing_ = false;
+  std::vector<std::function<void()>> waiting_changes_;
 };
 
 inline constexpr double speed_min = 0.00001;

@@ -55,6 +55,7 @@ std::string roughly(Time us) {
 }  // namespace
 
 void Playback::play(bool on) {
+  if (is_drawing()) return after_drawing([this, on] { play(on); });
   if (on == is_playing()) return;
   hints.space = true;
   if (on && over()) {
@@ -118,6 +119,7 @@ void Playback::seek_time(Time time_us) {
 }
 
 void Playback::start_seek(PendingSeek goal) {
+  if (is_drawing()) return after_drawing([this, goal] { start_seek(goal); });
   // A link that is being made of this very run still is.
   goal.shares = goal.shares || (pending_seek && pending_seek->shares);
   goal.begun_s = now_s;
@@ -159,7 +161,7 @@ void Playback::finish_seek() {
 
 void Playback::stop_seek() {
   pending_seek.reset();
-  refresh();
+  after_drawing([this] { refresh(); });
 }
 
 void Playback::seek_step(std::uint64_t step) {

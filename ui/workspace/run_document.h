@@ -39,6 +39,7 @@ struct RunDocument : Playback {
 
   // add_input() as a step that can be undone; the functions below only build inputs. A fault ends
   // after `for_us`, unless that is 0. Returns false if the input is refused; a toast says why.
+  // While the run is being drawn, the input waits and the result is true.
   bool apply(Input input, Time for_us = 0);
   // Several inputs as one step. Returns false if all are refused.
   bool apply_all(std::vector<Input> inputs, Time for_us = 0);

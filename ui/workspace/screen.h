@@ -100,8 +100,8 @@ class Screen {
   virtual void enter(Workspace& /*workspace*/) {}
   virtual void leave(Workspace& /*workspace*/) {}
   virtual void advance(Workspace& workspace, double dt_s);
-  // Draws the whole window, and sets the workspace's `places`. A command may replace this screen
-  // and its run meanwhile. The object then lives until the frame ends, but must draw no more.
+  // Draws the whole window, and sets the workspace's `places`. Commands and changes of the run wait
+  // until the frame is drawn; see OpenRun::while_drawing.
   virtual void draw(Workspace& /*workspace*/, const Rect& /*window*/) {}
   // Returns nothing if the command is left to the table in commands.h.
   virtual std::optional<Status> command(Workspace& workspace, std::string_view name,

@@ -15,7 +15,6 @@ bool Canvas::frame(RunDocument& document, const Rect& rect) {
   const bool fit = std::exchange(document.fit_wanted, false);
   if (arrange(document, rect, document.network, fit)) lasso_.clear();
   act(document, rect);
-  // A gesture may have changed what waits and what is on its way.
   {
     const Zoom zoom(magnification_);
     measure(document, document.network);

@@ -134,7 +134,8 @@ void Canvas::draw_node_bar(RunDocument& document) {
     end_region();
     bottom -= height + gap;
   }
-  if (!pressed.empty()) add_node_of_role(document, pressed);
+  if (!pressed.empty())
+    document.after_drawing([&document, pressed] { add_node_of_role(document, pressed); });
 }
 
 }  // namespace netsplit::ui

@@ -146,8 +146,12 @@ void Canvas::message_fields(RunDocument& document, const MessageView& message) {
           "##alter", edit_, sizeof edit_,
           ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
       // What is refused stays to be mended.
-      if (done) edit_begun_ = false;
-      if (done && document.alter_message(message.id, field.path, edit_)) edited_.clear();
+      if (done) {
+        edit_begun_ = false;
+        document.after_drawing([this, &document, id = message.id, path = field.path] {
+          if (document.alter_message(id, path, edit_)) edited_.clear();
+        });
+      }
       if (ImGui::IsKeyPressed(ImGuiKey_Escape, false)) edited_.clear();
     } else {
       const Touch touch = touch_area(document.controls, control, box, can_be_set);

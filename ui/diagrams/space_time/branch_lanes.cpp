@@ -148,10 +148,7 @@ void SpaceTime::draw_branches(RunDocument& document) {
     if (touch.hovered)
       tip(t("Branched off at {}. Click to switch to this branch.", {clock_text(parted.at_us)}));
     if (touch.right) ImGui::OpenPopup("branches");
-    if (touch.pressed) {
-      document.switch_branch(id);
-      return;
-    }
+    if (touch.pressed) document.after_drawing([&document, id] { document.switch_branch(id); });
   }
 }
 
@@ -165,7 +162,7 @@ void SpaceTime::branches_menu(RunDocument& document) {
     Column column(at.x, at.y, w);
     column.heading(t("Branches"));
     const float h = px(document.touch ? 44 : 30);
-    const std::vector<BranchInfo> infos = timeline.branches();
+    const std::vector<BranchInfo>& infos = timeline.branches();
     for (const BranchInfo& info : infos) {
       const std::string number = std::to_string(info.id);
       const std::string named = branch_name(info.name);
@@ -182,7 +179,7 @@ void SpaceTime::branches_menu(RunDocument& document) {
                          .plain = true,
                          .on = here,
                          .left = true})) {
-        document.switch_branch(info.id);
+        document.after_drawing([&document, id = info.id] { document.switch_branch(id); });
       }
       if (button(document.controls, "branch.name." + number, {row.right() - 3 * h, row.y, h, h},
                  {.icon = Icon::pen, .tip = t("Rename"), .plain = true})) {
@@ -202,7 +199,7 @@ void SpaceTime::branches_menu(RunDocument& document) {
                   .tip = t("Delete this branch. Its child branches move to its parent"),
                   .plain = true,
                   .enabled = infos.size() > 1})) {
-        document.delete_branch(info.id);
+        document.after_drawing([&document, id = info.id] { document.delete_branch(id); });
       }
     }
     const BranchComparison& comparison = document.comparison;
@@ -239,7 +236,7 @@ void SpaceTime::rename_field(RunDocument& document, const Rect& area, const std:
   std::string entered;
   if (text_field(document.controls, name_field_, "branch.new_name", area, name, entered,
                  Type::body))
-    document.name_branch(renaming_, entered);
+    document.after_drawing([&document, id = renaming_, entered] { document.name_branch(id, entered); });
   if (was_active && name_field_.active.empty()) renaming_ = -1;
 }
 

@@ -181,7 +181,7 @@ void HomeScreen::draw(Workspace& workspace, const Rect& window) {
   ImGui::Dummy({1, 1});
   end_region();
   has_drawn_ = true;
-  demo_->finish_frame(workspace);
+  workspace.after_drawing([this, &workspace] { demo_->finish_frame(workspace); });
   for (const std::string& command : {from_bar, from_cards, std::exchange(command_, {})}) {
     if (!command.empty()) return workspace.command(command, {});
   }

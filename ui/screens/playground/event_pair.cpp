@@ -64,7 +64,7 @@ void select_event_of_pair(Playback& playback, EventIndex event) {
   playback.compared_events = is_second ? EventPair{playback.selected_event, event} : EventPair{};
   if (!is_second) playback.selected_event = event;
   playback.play(false);
-  playback.refresh();
+  playback.after_drawing([&playback] { playback.refresh(); });
 }
 
 bool select_pair(Playback& playback, EventOrder wanted) {

@@ -191,9 +191,12 @@ void draw_storyline_figure(Workspace& workspace, const Story& story, StorylinePl
   std::string command =
       top_bar(workspace, at.head,
               {.title = std::string(translated(workspace.scenario, workspace.scenario.title))});
-  if (const Status jumped = choice.moment ? player.jump_to(workspace, *choice.moment) : Done{};
-      !jumped)
-    workspace.say_toast(jumped.error_phrase(), Tone::bad);
+  if (choice.moment) {
+    workspace.after_drawing([&workspace, &player, index = *choice.moment] {
+      if (const Status jumped = player.jump_to(workspace, index); !jumped)
+        workspace.say_toast(jumped.error_phrase(), Tone::bad);
+    });
+  }
   if (!choice.command.empty()) command = choice.command;
   if (!command.empty()) workspace.command(command, {});
 }
