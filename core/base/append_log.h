@@ -64,8 +64,13 @@ class AppendLog {
     return static_cast<std::int64_t>(chunks_.capacity() * sizeof(chunks_[0]) + last);
   }
 
+  // The size of the entries that are still kept, without what they point to.
+  std::int64_t bytes() const { return (size_ - first_) * static_cast<std::int64_t>(sizeof(T)); }
+
   // The first entry still kept.
   std::int64_t first() const { return first_; }
+
+  static std::int64_t chunk_start(std::int64_t index) { return index - index % chunk_size; }
 
   // Lets go of whole chunks before `index`; what was let go must not be read again.
   void release_before(std::int64_t index) {

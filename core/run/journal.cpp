@@ -57,4 +57,10 @@ void RunJournal::rewind_to(const Session& session) {
     states_[static_cast<std::size_t>(change.node.value)] = change.state;
 }
 
+void RunJournal::forget_chaos_before(std::uint64_t step) {
+  std::erase_if(inputs_, [&](const AppliedInput& applied) {
+    return applied.origin == InputOrigin::chaos && applied.step < step;
+  });
+}
+
 }  // namespace netsplit

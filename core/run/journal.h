@@ -36,6 +36,8 @@ class RunJournal {
   void note_step(const Session& session, const Trace& trace, std::int64_t applied_before);
   // Forgets everything after the session's last step.
   void rewind_to(const Session& session);
+  // Forgets what Chaos did before this step.
+  void forget_chaos_before(std::uint64_t step);
 
   // In order. The only requests among them are those that the user made.
   const std::vector<AppliedInput>& inputs() const { return inputs_; }

@@ -95,6 +95,8 @@ class Session {
   virtual const PrefixHashes& prefix_hashes() const = 0;
   virtual std::uint64_t state_hash() const = 0;  // of the world as a value
   virtual std::int64_t bytes_held() const = 0;   // roughly, of a clone
+  // Roughly, of the client history and the facts, which clones share.
+  virtual std::int64_t bytes_shared() const { return 0; }
   // How often properties and stopwatches looked at a node or an operation so far: what judging
   // costs, whatever the machine.
   virtual std::uint64_t looks() const { return 0; }

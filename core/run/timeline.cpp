@@ -9,6 +9,12 @@
 #include "core/run/generator_switch.h"
 
 namespace netsplit {
+namespace {
+
+// How far an open end stays ahead of the run.
+constexpr Time end_margin_us = settling_time_max_us * 3 / 2;
+
+}  // namespace
 
 Result<Timeline> Timeline::open(const Setup& setup, MakeSession make, TimelineLimits limits) {
   Result<std::unique_ptr<Session>> session = make(setup);
@@ -36,6 +42,7 @@ void Timeline::add_branch(std::unique_ptr<Session> head, BranchId parent, std::s
   traveller_.reset();
   cursor_us_ = 0;
   decide_open_end();
+  discard_old_branches(parent);
 }
 
 void Timeline::decide_open_end() {
@@ -51,11 +58,11 @@ void Timeline::decide_open_end() {
 // The run before `time_us` must not depend on where the end is, so the end moves before the
 // generators would stop for it.
 void Timeline::keep_end_beyond(Time time_us) {
-  constexpr Time margin_us = settling_time_max_us * 3 / 2;
   constexpr Time until_limit_us = time_max_us / 1000;
   Branch& branch = current();
-  if (!branch.open_ended || branch.head->setup().until_us - margin_us > time_us) return;
-  const Time wanted_us = std::min(time_us, until_limit_us) + margin_us;
+  if (!branch.open_ended || branch.is_full) return;
+  if (branch.head->setup().until_us - end_margin_us > time_us) return;
+  const Time wanted_us = std::min(time_us, until_limit_us) + end_margin_us;
   const Time until_us = std::min((wanted_us / minutes(1) + 1) * minutes(1), until_limit_us);
   if (until_us != branch.head->setup().until_us) branch.head->set_until(until_us);
 }
@@ -89,6 +96,7 @@ bool Timeline::advance_head() {
   if (!branch.head->step(&branch.trace)) return false;
   branch.journal.note_step(*branch.head, branch.trace, applied);
   infos_[place_of(branch_)].end_us = branch.head->now_us();
+  if (branch.open_ended) discard_old_past();
   const Keyframe& last = branch.keyframes.back();
   // A keyframe costs about what a step does for each 128 bytes: it is never most of the work.
   const std::uint64_t spacing =
@@ -106,6 +114,63 @@ void Timeline::keep_keyframe() {
   branch.own_bytes += keyframe.bytes;
   branch.keyframes.push_back(std::move(keyframe));
   while (keyframe_bytes() > limits_.keyframe_bytes_max && thin_out()) {
+  }
+  if (branch.open_ended && !branch.is_full) end_if_full();
+}
+
+const Event* Timeline::horizon() const {
+  const Trace& kept = trace();
+  const bool has_horizon = is_open_ended() && kept.truncated() && kept.first() < kept.size();
+  return has_horizon ? &kept[kept.first()] : nullptr;
+}
+
+// The first keyframe stays, and so does the last one before the horizon.
+void Timeline::discard_old_past() {
+  Branch& branch = current();
+  const EventIndex first = branch.trace.first();
+  branch.trace.limit_bytes(limits_.live_trace_bytes_max);
+  if (branch.trace.first() == first) return;
+  const std::uint64_t step = horizon()->step;
+  branch.journal.forget_chaos_before(step);
+  while (branch.keyframes.size() > 2 && branch.keyframes[2].session->steps() < step) {
+    give_up(branch, branch.keyframes[1]);
+    branch.keyframes.erase(branch.keyframes.begin() + 1);
+  }
+}
+
+// The head, the cursor and the keyframes each have a copy of the state. A large network may grow in
+// proportion to its size.
+void Timeline::end_if_full() {
+  constexpr std::int64_t copies = 5;
+  constexpr std::int64_t growth_factor_max = 8;
+  Branch& branch = current();
+  const std::int64_t initial = branch.keyframes.front().bytes;
+  const std::int64_t growth =
+      copies * (branch.keyframes.back().bytes - growth_factor_max * initial) +
+      branch.head->bytes_shared();
+  if (growth <= limits_.live_growth_bytes_max) return;
+  branch.is_full = true;
+  branch.head->set_until(
+      std::min(branch.head->setup().until_us, branch.head->now_us() + end_margin_us));
+}
+
+// Open-ended branches other than the present one and the one just left share the memory of one
+// trace. The older ones keep only their schedules, and are simulated again on a visit.
+void Timeline::discard_old_branches(BranchId left) {
+  std::int64_t bytes = 0;
+  for (std::size_t at = branches_.size(); at-- > 0;) {
+    Branch& branch = branches_[at];
+    if (!branch.open_ended || infos_[at].id == branch_ || infos_[at].id == left) continue;
+    bytes += branch.trace.bytes() + branch.own_bytes + branch.head->bytes_shared();
+    if (bytes <= limits_.live_trace_bytes_max || branch.head->steps() == 0) continue;
+    for (; branch.keyframes.size() > 1; branch.keyframes.pop_back())
+      give_up(branch, branch.keyframes.back());
+    const Setup setup = branch.head->setup();
+    branch.head = branch.keyframes.front().session->clone();
+    branch.head->set_script(setup.script, 0);
+    branch.head->set_until(setup.until_us);
+    branch.trace.truncate(0);
+    branch.journal = {};
   }
 }
 
@@ -262,10 +327,9 @@ bool Timeline::travel_to_step(std::uint64_t step, std::uint64_t steps_max) {
 }
 
 bool Timeline::travel_to_time(Time time_us, std::uint64_t steps_max) {
-  keep_end_beyond(time_us);
-  const Time target_us = std::clamp<Time>(time_us, 0, current().head->setup().until_us);
   const std::uint64_t before = current().head->steps();
-  if (!run_ahead_to(target_us, steps_max)) return false;
+  if (!run_ahead_to(std::max<Time>(time_us, 0), steps_max)) return false;
+  const Time target_us = std::clamp<Time>(time_us, 0, current().head->setup().until_us);
   steps_max -= std::min(steps_max, current().head->steps() - before);
   const bool there =
       travel([&](const Session& session) { return session.now_us() <= target_us; },
@@ -306,9 +370,8 @@ bool Timeline::seek_step(std::uint64_t step) {
 
 bool Timeline::seek_time(Time time_us) {
   const Time wanted_us = std::max<Time>(time_us, 0);
-  keep_end_beyond(wanted_us);
+  run_ahead_to(wanted_us, UINT64_MAX);
   const Time target_us = std::min(wanted_us, current().head->setup().until_us);
-  run_ahead_to(target_us, UINT64_MAX);
   load_nearest([&](const Session& session) { return session.now_us() <= target_us; });
   replay_while(
       *cursor_, [&](const Session& session) { return session.next_due_us() <= target_us; },
@@ -329,13 +392,12 @@ bool Timeline::run_ahead(std::uint64_t steps_max) {
 bool Timeline::run_ahead_to(Time time_us, std::uint64_t steps_max) {
   keep_end_beyond(time_us);
   const Session& head = *current().head;
-  const Time target_us = std::min(time_us, head.setup().until_us);
-  for (std::uint64_t i = 0; head.next_due_us() <= target_us; ++i) {
+  for (std::uint64_t i = 0; head.next_due_us() <= std::min(time_us, head.setup().until_us); ++i) {
     if (i == steps_max) return false;
     if (!advance_head()) return true;
   }
   // At the end of the run the last judgement is passed.
-  if (head.next_due_us() == never_us && target_us == head.setup().until_us) advance_head();
+  if (head.next_due_us() == never_us && time_us >= head.setup().until_us) advance_head();
   return true;
 }
 
@@ -417,6 +479,7 @@ Timeline::Branch Timeline::branch_up_to_cursor() const {
   branch.journal = from.journal;
   branch.journal.rewind_to(*cursor_);
   branch.spacing = from.spacing;
+  branch.is_full = from.is_full;
   return branch;
 }
 
@@ -447,6 +510,7 @@ void Timeline::fork() {
   branch_ = info.id;
   infos_.push_back(std::move(info));
   branches_.push_back(std::move(branch));
+  discard_old_branches(infos_.back().parent);
 }
 
 Status Timeline::restart(const Setup& setup) {
@@ -471,7 +535,7 @@ void Timeline::switch_to(BranchId id) {
 
 void Timeline::switch_near(BranchId id) {
   if (find_branch(id) == nullptr || id == branch_) return;
-  branch_ = id;
+  discard_old_branches(std::exchange(branch_, id));
   foreign_cursor_ = true;  // the cursor is another branch's
   load_nearest([&](const Session& session) { return session.now_us() <= cursor_us_; });
   cursor_us_ = cursor_->now_us();

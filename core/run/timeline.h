@@ -40,6 +40,11 @@ struct TimelineLimits {
   std::int64_t keyframe_bytes_max = 64 << 20;  // of all branches together
   std::int64_t events_max = 1 << 19;
   OpenEnd open_end = OpenEnd::if_switched_by_hand;
+  // An open-ended branch keeps only as much of its past as fits into a trace of this size.
+  std::int64_t live_trace_bytes_max = 12 << 20;
+  // The protocol's own state, such as a log, cannot be discarded. An open-ended branch therefore
+  // gets an end once all copies of its state have grown by this much.
+  std::int64_t live_growth_bytes_max = 40 << 20;
 };
 
 class Timeline {
@@ -58,6 +63,11 @@ class Timeline {
   const Trace& trace() const;
   const RunJournal& journal() const { return current().journal; }
   bool is_open_ended() const { return current().open_ended; }
+  // This open-ended branch has reached its memory limit, so its end no longer recedes.
+  bool is_full() const { return current().is_full; }
+  // The oldest event that an open-ended branch still has, if it has discarded any; else null.
+  // Earlier moments have no trace, and a seek would replay them from the start.
+  const Event* horizon() const;
   // The session at the far end of what was simulated on this branch.
   const Session& head() const;
 
@@ -140,6 +150,7 @@ class Timeline {
     Trace trace;
     RunJournal journal;
     bool open_ended = false;
+    bool is_full = false;
     std::uint64_t spacing = 256;  // steps between keyframes
     std::int64_t own_bytes = 0;   // of the keyframes that this branch counts
   };
@@ -152,6 +163,9 @@ class Timeline {
   void decide_open_end();
   void keep_end_beyond(Time time_us);
   void keep_keyframe();
+  void discard_old_past();
+  void end_if_full();
+  void discard_old_branches(BranchId left);
   bool thin_out();
   void give_up(Branch& owner, const Keyframe& keyframe);
   void add_branch(std::unique_ptr<Session> head, BranchId parent, std::string name);

@@ -92,4 +92,10 @@ std::int64_t Facts::bytes_of_copy() const {
   return bytes;
 }
 
+std::int64_t Facts::bytes() const {
+  std::int64_t bytes = 0;
+  for (const Named& one : named_) bytes += one.list.bytes();
+  return bytes;
+}
+
 }  // namespace netsplit

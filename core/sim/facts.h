@@ -73,6 +73,7 @@ class Facts {
       for (std::int64_t i = 0; i < one.list.size(); ++i) visit(one.list[i]);
   }
   std::int64_t bytes_of_copy() const;
+  std::int64_t bytes() const;
 
  private:
   struct Named {

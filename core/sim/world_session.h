@@ -45,6 +45,9 @@ class WorldSession : public Session {
     return world().bytes_held() + recorder_.bytes_held() + own_trace_.bytes_of_copy() +
            stopwatches_.bytes_held() + static_cast<std::int64_t>(sizeof(*this));
   }
+  std::int64_t bytes_shared() const override {
+    return world().history().bytes() + world().facts().bytes();
+  }
   void restart(std::shared_ptr<const Setup> setup) override;
   bool step_unrecorded() override;
   const WorldBase& current_world() const override { return world(); }

@@ -367,7 +367,13 @@ std::int64_t WorldBase::bytes_held() const {
                        condition_since_us_.size() + inboxes_.size()) *
                           tree_entry;
   for (const auto& [id, inbox] : inboxes_) bytes += inbox.list.capacity() * sizeof(Waiting);
-  return static_cast<std::int64_t>(bytes) + nodes_.bytes_held() + messages_.bytes_held() +
+  std::int64_t contents = 0;
+  for (std::size_t i = 0; i < nodes_.size(); ++i)
+    contents += bytes_elsewhere(*types_->node.schema, nodes_.value(i));
+  each_message([&](const MessageRecord&, const void* content) {
+    contents += bytes_elsewhere(*types_->message.schema, content);
+  });
+  return static_cast<std::int64_t>(bytes) + contents + nodes_.bytes_held() + messages_.bytes_held() +
          timers_.bytes_held() + links_.bytes_held() + history_.bytes_of_copy() +
          facts_.bytes_of_copy();
 }

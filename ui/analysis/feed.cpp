@@ -129,6 +129,11 @@ void Feed::follow(const Timeline& timeline, std::uint64_t generation, Time secon
   second_us_ = second_us;
   next_event_ = std::max(next_event_, trace.first());
   if (next_event_ == trace.size()) return;
+  if (std::exchange(first_event_, trace.first()) != trace.first()) {
+    const Time first_us = trace[first_event_].at_us;
+    std::erase_if(items_, [&](const Item& item) { return item.entry.at_us < first_us; });
+    std::erase_if(spans_, [&](const StateSpan& span) { return span.to_us < first_us; });
+  }
   const std::vector<AppliedInput>& inputs = timeline.journal().inputs();
   if (std::exchange(input_count_, inputs.size()) != inputs.size()) faults_ = fault_spans(inputs);
   const std::vector<StateChange>& changes = timeline.journal().state_changes();
@@ -185,7 +190,10 @@ void Feed::take_completion(const Session& session, const Event& event) {
 void Feed::take_change(const Session& session, const StateChange& change) {
   NodeHistory& node = nodes_[change.node];
   const std::string before = std::exchange(node.state, change.state);
-  if (node.span) spans_[*std::exchange(node.span, std::nullopt)].to_us = change.at_us;
+  if (std::exchange(node.has_open_span, false)) {
+    const auto is_own = [&](const StateSpan& span) { return span.node == change.node; };
+    std::find_if(spans_.rbegin(), spans_.rend(), is_own)->to_us = change.at_us;
+  }
   if (node.first.empty()) node.first = change.state;
   if (change.state.empty()) return;
   const bool is_calm =
@@ -197,7 +205,7 @@ void Feed::take_change(const Session& session, const StateChange& change) {
     routine_.emplace(session.node_role(change.node), change.state);
   if (is_routine(session, change.node, change.state)) return;
   if (change.state != node.first) {
-    node.span = spans_.size();
+    node.has_open_span = true;
     spans_.push_back({change.node, change.state, change.at_us});
   }
   // A client is described by the outcomes of its operations instead.
@@ -206,9 +214,7 @@ void Feed::take_change(const Session& session, const StateChange& change) {
   const Phrase sentence =
       phrase("{} goes from {} to {}",
              {session.node_name(change.node), supplied(before), supplied(change.state)});
-  items_.push_back({{FeedKind::state, change.step, change.at_us, sentence}});
-  items_.back().change = entered_.size();
-  entered_.emplace_back(change.node, change.state);
+  items_.push_back({{FeedKind::state, change.step, change.at_us, sentence}, no_event, change.node, change.state});
 }
 
 bool Feed::is_routine(const Session& session, NodeId node, const std::string& state) const {
@@ -225,10 +231,7 @@ std::vector<FeedEntry> Feed::latest(const Timeline& timeline, std::size_t count,
   for (std::size_t i = 0;
        i < feed_items_searched && item != items_.begin() && entries.size() < count; ++i) {
     --item;
-    if (item->change) {
-      const auto& [node, state] = entered_[*item->change];
-      if (is_routine(timeline.head(), node, state)) continue;
-    }
+    if (item->node != nobody && is_routine(timeline.head(), item->node, item->state)) continue;
     if (item->entry.sentence.empty()) {
       if (item->event < trace.first()) break;
       const AppliedInput* cause = input_of_step(timeline.journal(), item->entry.step);

@@ -56,7 +56,8 @@ class Feed {
   struct Item {
     FeedEntry entry;
     EventIndex event = no_event;             // its sentence is written when it is first shown
-    std::optional<std::size_t> change = {};  // index into entered_
+    NodeId node = nobody;    // that has entered `state`, if the item is about that
+    std::string state = {};
   };
   struct Client {
     std::map<MessageId, Time> invoked_us;  // of its pending operations, by number
@@ -66,7 +67,7 @@ class Feed {
   };
   struct NodeHistory {
     std::string first, state;
-    std::optional<std::size_t> span;
+    bool has_open_span = false;
     std::map<std::string, std::int64_t> calm_entries;
   };
   void take_event(const Timeline& timeline, const Event& event);
@@ -74,7 +75,6 @@ class Feed {
   void take_change(const Session& session, const StateChange& change);
 
   std::vector<Item> items_;
-  std::vector<std::pair<NodeId, std::string>> entered_;
   std::vector<StateSpan> spans_;
   std::map<NodeId, Client> clients_;
   std::map<NodeId, NodeHistory> nodes_;
@@ -83,6 +83,7 @@ class Feed {
   std::size_t input_count_ = 0;  // from which faults_ was made
   std::optional<Time> last_fault_us_;
   Time second_us_ = 0;
+  EventIndex first_event_ = 0;
   EventIndex next_event_ = 0;
   std::uint64_t generation_ = 0;
   BranchId branch_ = -1;

@@ -101,8 +101,8 @@ Status RunDocument::restart_with(const Setup& setup) {
 }
 
 // A run that differs in one thing, looked at where one looked before; the lesson goes on with it.
-Status RunDocument::vary(const Setup& setup) {
-  const Time looking_us = timeline->cursor_us();
+Status RunDocument::vary(const Setup& setup, std::optional<Time> at_us) {
+  const Time looking_us = at_us.value_or(timeline->cursor_us());
   LessonState told = lesson;
   const BranchInfo before = *timeline->find_branch(timeline->branch());
   const bool resumes = is_paused_at_violation(*this) && !reduced_motion;

@@ -2,6 +2,7 @@
 #include "ui/workspace/playback.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/library/share_link_check.h"
 #include "ui/analysis/frame_budget.h"
@@ -123,6 +124,13 @@ void Playback::start_seek(PendingSeek goal) {
   // A link that is being made of this very run still is.
   goal.shares = goal.shares || (pending_seek && pending_seek->shares);
   goal.begun_s = now_s;
+  const Event* horizon = timeline->horizon();
+  if (horizon != nullptr && (goal.to_step >= 0 ? std::cmp_less(goal.to_step, horizon->step)
+                                               : goal.to_us < horizon->at_us)) {
+    goal.to_step = -1;
+    goal.to_us = horizon->at_us;
+    say_toast(phrase("The run before {} was discarded to save memory.", {clock_text(goal.to_us, 0)}));
+  }
   pending_seek = std::move(goal);
   continue_seek();
 }
@@ -288,6 +296,9 @@ void Playback::play_on(double dt_s) {
   if (more) return;
   stop();
   carry_us = 0;
+  if (timeline->is_full())
+    say_toast(phrase("The run ends here, because its nodes' data has reached the memory limit."));
+  toast.stays = toast.stays || timeline->is_full();
   if (session().ending() == Ending::too_many_steps)
     say_toast(phrase("The run was stopped at the limit of {} steps.",
                      {std::to_string(session().steps())}),

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -64,8 +65,8 @@ struct RunDocument : Playback {
   // Where a node stands, in thousandths of the network's width and height; kept in the scenario.
   void move_node(NodeId id, ImVec2 place);
 
-  // Replaces the run by a run of this setup, and shows the same time in it.
-  Status vary(const Setup& setup);
+  // Replaces the run by a run of this setup, and shows `at_us` in it, by default the same time.
+  Status vary(const Setup& setup, std::optional<Time> at_us = {});
   void set_seed(std::uint64_t seed);
   // Requires: `info` is one of the open protocol's parameters, or comes from find_setting().
   void set_parameter(const ParameterInfo& info, std::int64_t value);

@@ -36,7 +36,7 @@ void Workspace::bring_back(const UndoState& what) {
   } else if (timeline->find_branch(what.branch) != nullptr &&
              timeline->head(what.branch).setup() == what.scenario.setup) {
     keep_scenario();
-    owned_timeline().switch_to(what.branch);
+    owned_timeline().switch_near(what.branch);
     scenario_owner = scenario_branch(what.branch);
   } else {
     // It has got further inputs since, or is gone.

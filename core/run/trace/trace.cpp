@@ -1,5 +1,6 @@
 #include "core/run/trace/trace.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace netsplit {
@@ -64,11 +65,27 @@ void Trace::stamp(std::span<const std::uint32_t> vector) {
   static constexpr std::array<std::uint32_t, vector_nodes_max> no_stamp{};
   vectors_.append(vector.empty() ? std::span(no_stamp).first(static_cast<std::size_t>(width_))
                                  : vector.first(static_cast<std::size_t>(width_)));
-  if (events_.size() - events_.first() > events_max_) {
-    events_.release_before(events_.size() - events_max_ + events_max_ / 8);
-    vectors_.release_before(events_.first() * width_);
-    output_.erase(output_.begin(), output_.lower_bound(events_.first()));
-  }
+  payload_bytes_ += std::ssize(back().payload);
+  if (size() - first() > events_max_) release_before(size() - events_max_ + events_max_ / 8);
+}
+
+// A quarter of the events go at once, so that whatever indexes the trace seldom has to adapt.
+void Trace::limit_bytes(std::int64_t bytes_max) {
+  if (bytes() > bytes_max) release_before(first() + (size() - first()) / 4);
+}
+
+void Trace::release_before(EventIndex index) {
+  const EventIndex new_first = std::max(first(), events_.chunk_start(index));
+  payload_bytes_ -= payload_bytes_of(first(), new_first);
+  events_.release_before(new_first);
+  vectors_.release_before(new_first * width_);
+  output_.erase(output_.begin(), output_.lower_bound(new_first));
+}
+
+std::int64_t Trace::payload_bytes_of(EventIndex from, EventIndex to) const {
+  std::int64_t bytes = 0;
+  for (EventIndex i = from; i < to; ++i) bytes += std::ssize(events_[i].payload);
+  return bytes;
 }
 
 std::string_view Trace::output(EventIndex index) const {
@@ -80,6 +97,7 @@ void Trace::set_output(EventIndex index, std::string lines) { output_[index] = s
 
 void Trace::truncate(std::int64_t new_size) {
   output_.erase(output_.lower_bound(new_size), output_.end());
+  payload_bytes_ -= payload_bytes_of(std::max(first(), new_size), size());
   // Before all that is kept: nothing is left, and what comes next keeps its number.
   if (new_size < first()) {
     events_.restart_at(new_size);

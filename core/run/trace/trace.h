@@ -1,5 +1,5 @@
 // The recorded run: events, their stamps, and happens-before (Lamport 1978). Memory is bounded:
-// past `events_max` the oldest chunks are let go, and first() moves up.
+// past `events_max` or limit_bytes() the oldest chunks are let go, and first() moves up.
 #pragma once
 
 #include <cstdint>
@@ -53,15 +53,24 @@ class Trace {
   std::string_view output(EventIndex index) const;
   void set_output(EventIndex index, std::string lines);
 
+  // Roughly, of the events that are kept.
+  std::int64_t bytes() const { return events_.bytes() + vectors_.bytes() + payload_bytes_; }
+  // Discards the oldest events if the trace is larger than this.
+  void limit_bytes(std::int64_t bytes_max);
+
   // What a copy costs.
   std::int64_t bytes_of_copy() const { return events_.bytes_of_copy() + vectors_.bytes_of_copy(); }
 
  private:
+  void release_before(EventIndex index);
+  std::int64_t payload_bytes_of(EventIndex from, EventIndex to) const;
+
   AppendLog<Event> events_;
   AppendLog<std::uint32_t, 8192> vectors_;
   std::map<EventIndex, std::string> output_;
   std::int32_t width_;
   std::int64_t events_max_;
+  std::int64_t payload_bytes_ = 0;
 };
 
 }  // namespace netsplit

@@ -102,6 +102,19 @@ std::string page_keys(Scene& scene, const Controls& controls, const NextAction& 
   return {};
 }
 
+// A dashed stub stands for the part of a live run that is no longer in memory. Returns the rest of
+// the track.
+static Rect draw_discarded_past(Controls& controls, const Rect& track, Time until_us) {
+  const Surface surface = ImGui::GetWindowDrawList();
+  const std::string_view label = t("Discarded");
+  const Rect stub{track.x, track.y, std::min(draw::text_width(Type::small, label) + px(2), track.w / 2), track.h};
+  const float y = track.center().y;
+  draw::dashed(surface, {stub.x, y}, {stub.right(), y}, palette().muted, px(1.5f), px(2), px(3));
+  draw::text_in(surface, {stub.x, y - px(15), stub.w, px(13)}, Type::small, palette().muted, label);
+  controls.add_text(OutlineRole::text, t("The run before {} was discarded to save memory.", {clock_text(until_us, 0)}));
+  return Rect::between({stub.right() + px(8), track.y}, track.max());
+}
+
 std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, const Rect& rect,
                                     Time reached_us, Time length_us) {
   const Palette& p = palette();
@@ -109,7 +122,13 @@ std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, cons
   const Zoom zoom(1.34f);
   const int decimals = length_us < seconds(3) ? 3 : 2;
   const float clock = draw::text_width(Type::mono, clock_text(length_us, decimals)) + px(4);
-  const Rect track{rect.x, rect.y, rect.w - clock - px(26), rect.h};
+  Rect track{rect.x, rect.y, rect.w - clock - px(26), rect.h};
+  Time from_us = 0;
+  if (const Event* horizon = scene.timeline->horizon()) {
+    from_us = std::min(horizon->at_us, length_us - 1);
+    track = draw_discarded_past(controls, track, from_us);
+  }
+  const auto span_us = static_cast<double>(length_us - from_us);
   draw::text_in(list, {track.right() + px(12), rect.y, clock, rect.h}, Type::mono, p.muted,
                 clock_text(scene.timeline->cursor_us(), decimals), draw::Align::right);
   std::optional<Time> pointed_us;
@@ -117,12 +136,11 @@ std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, cons
   const Rect grip{track.x - knob_reach / 2, track.y, track.w + 1.5f * knob_reach, track.h};
   if (touch_area(controls, "guide.time", grip).held) {
     const double part = std::clamp((ImGui::GetIO().MousePos.x - track.x) / track.w, 0.f, 1.f);
-    pointed_us = static_cast<Time>(part * static_cast<double>(length_us));
+    pointed_us = from_us + static_cast<Time>(part * span_us);
   }
   controls.describe("guide.time", t("Time"));
   const auto width_until = [&](Time time_us) {
-    return track.w *
-           static_cast<float>(static_cast<double>(time_us) / static_cast<double>(length_us));
+    return track.w * static_cast<float>(static_cast<double>(time_us - from_us) / span_us);
   };
   const Rect rail{track.x, track.center().y - px(2), track.w, px(4)};
   const float played = width_until(scene.timeline->cursor_us());

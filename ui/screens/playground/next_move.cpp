@@ -266,9 +266,8 @@ std::string missed_goal_text(const Scene& scene, const Story& story) {
 
 Status restart_playground(RunDocument& document, Setup setup) {
   setup.until_us = original_playground(document).setup.until_us;
-  document.seek_time(0);  // or the new run is simulated up to the old cursor, and a fault forks it
-  if (Status varied = document.vary(setup); !varied) return varied;
   document.live = {};
+  if (Status varied = document.vary(setup, 0); !varied) return varied;
   begin_playground(document);
   return Done{};
 }

@@ -99,8 +99,7 @@ Status StorylinePlayer::return_to_storyline(Workspace& workspace) {
   if (remedy_of(workspace.scenario) != nullptr) {
     if (Status switched = switch_remedy(workspace, false); !switched) return switched;
   }
-  workspace.seek_time(0);
-  return workspace.vary(storyline_setup(workspace));
+  return workspace.vary(storyline_setup(workspace), 0);
 }
 
 Status StorylinePlayer::play_to(Workspace& workspace, std::size_t index) {
