@@ -65,6 +65,7 @@ void read_event(const JsonCursor& at, const JsonCursor& kind, const SetupNames& 
   occurrence.event = kind.choice<EventKind>();
   if (const auto node = at.find("node")) occurrence.node = read_node_name(*node, names);
   if (const auto peer = at.find("peer")) occurrence.peer = read_node_name(*peer, names);
+  if (const auto field = at.find("without")) occurrence.unless_set = field->text(name_bytes_max);
   const auto label = at.find("label");
   if (!label || at.failed()) return;
   const std::vector<std::string> known = labels_of(occurrence.event, names.protocol);
@@ -337,7 +338,7 @@ Json task_json(const Task& task, const SetupNames& names) {
 }  // namespace
 
 Occurrence read_occurrence(const JsonCursor& at, const SetupNames& names) {
-  at.only_keys({"property", "standing", "event", "node", "peer", "label"});
+  at.only_keys({"property", "standing", "event", "node", "peer", "label", "without"});
   Occurrence occurrence;
   const auto property = at.find("property");
   const auto event = at.find("event");
@@ -367,6 +368,7 @@ Json occurrence_json(const Occurrence& occurrence) {
   if (!occurrence.node.empty()) json["node"] = occurrence.node;
   if (!occurrence.peer.empty()) json["peer"] = occurrence.peer;
   if (!occurrence.label.empty()) json["label"] = occurrence.label;
+  if (!occurrence.unless_set.empty()) json["without"] = occurrence.unless_set;
   return json;
 }
 
