@@ -257,7 +257,7 @@ std::string card_text(const viz::Card& card, Time elapsed_us) {
   std::string line;
   const auto append = [&](const viz::Cell& cell) {
     std::string part = item_text(cell, elapsed_us);
-    if (cell.kind == viz::Cell::Kind::entry && cell.total == 0)
+    if (cell.kind == viz::Cell::Kind::entry && cell.total == 0 && cell.status != viz::Status::muted)
       part += " (" + std::string(t("not committed")) + ")";
     if (cell.kind == viz::Cell::Kind::removed) part = t("{} (struck through)", {part});
     if (!part.empty()) line += (line.empty() ? "" : "; ") + with_status_word(part, cell.status);

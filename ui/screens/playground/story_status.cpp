@@ -149,7 +149,7 @@ StoryStatus calm_status(const Scene& scene, const Story& story) {
     status.sentence = view->note;
   } else if (const Goal* goal = story.guide.goal(); goal != nullptr && goal->pair) {
     status.sentence = translated(scene.scenario, goal->hint);
-  } else if (scene.places.form != Form::narrow) {
+  } else if (scene.places.form != Form::narrow && scene.views.shown().summary.empty()) {
     status.sentence = t("Click a node, a link or a message to inject a fault.");
   }
   return status;
@@ -213,6 +213,8 @@ StoryStatus story_status(const Scene& scene, const Story& story) {
   std::optional<StoryStatus> status =
       is_troubled ? troubled_status(scene, report) : unproven_status(scene, report.faults);
   if (!status) status = calm_status(scene, story);
+  if (const Phrase& summary = scene.views.shown().summary; !summary.empty())
+    status->sentence += (status->sentence.empty() ? "" : " ") + scene.views.shown_text(summary);
   if (std::optional<PairVerdict> pair = judge_selected_pair(scene))
     return {status->name, viz::Status::plain, std::move(pair->headline), std::move(pair->sentence)};
   return *status;
