@@ -15,7 +15,9 @@ void add_client_card(const View<P>& world, NodeId id, const Client& client, Node
   viz::CardWriter card(views, id, 1);
   card.token(client.token);
   if (client.state == Client::State::waiting) return card.note(phrase("Waits for the lock"));
-  if (client.state != Client::State::idle) {
+  if (client.state == Client::State::writing)
+    return card.item(phrase("Write sent"), id == holder ? viz::Status::good : viz::Status::warning);
+  if (client.state == Client::State::holding) {
     if (id == holder) return card.item(phrase("Holds the lock"), viz::Status::good);
     return card.item(phrase("“I hold the lock”"), viz::Status::warning);
   }
