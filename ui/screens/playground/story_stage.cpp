@@ -94,14 +94,6 @@ void describe_cards(Controls& controls, const Scene& run) {
                       run.views.title_of(card.node) + ": " + card_text(card, run.elapsed_us()));
 }
 
-bool has_wall_clocks(const Scene& scene) {
-  const auto is_clock = [](const viz::Card& card) {
-    return card.value && card.value->kind == viz::Cell::Kind::clock;
-  };
-  const auto& cards = scene.views.shown().cards;
-  return shows_clock_faces(scene) || std::any_of(cards.begin(), cards.end(), is_clock);
-}
-
 bool has_vector_clocks(const Scene& scene) {
   const std::vector<viz::Stamp>& stamps = scene.views.shown().stamps;
   return !stamps.empty() && !stamps.front().cell.counts.empty();
@@ -160,7 +152,7 @@ std::vector<StagedRun> staged_runs(Workspace& workspace, const Story& story) {
   StagedRun without{&outcomes->without, std::string(t("Without the remedy"))};
   if (workspace.timeline->cursor_us() >= trial.seen_us) {
     without.tone = viz::Status::bad;
-    without.flag = flag_of(trial.harm);
+    without.flag = flag_of(workspace, trial.harm);
   }
   return {without, own};
 }

@@ -18,8 +18,14 @@ namespace {
 
 constexpr std::string_view disturbed_status = "disturbed";
 
-std::string label_with_time(const Phrase& label, Time at_us) {
-  return t("{} at {}", {capitalized(translated(label)), clock_text(at_us, 1)});
+// A figure does not show the run's time, and beside wall clocks it would be taken for theirs.
+bool names_times(const Scene& scene) {
+  return !scene.is_figure && !scene.has_storyline() && !has_wall_clocks(scene);
+}
+
+std::string label_with_time(const Scene& scene, const Phrase& label, Time at_us) {
+  const std::string text = capitalized(translated(label));
+  return names_times(scene) ? t("{} at {}", {text, clock_text(at_us, 1)}) : text;
 }
 
 std::string price_text(const TrialCase& trial) {
@@ -66,7 +72,7 @@ std::optional<StoryStatus> trial_status(const Scene& scene, const Story& story) 
                      price_text(trial)};
   if (!trial.defence || trial.defence->at_us > scene.timeline->cursor_us()) return status;
   if (!trial.sentence.empty()) status.sentence = translated(trial.sentence);
-  status.flag = {trial.defence->node, label_with_time(trial.defence->label, trial.defence->at_us),
+  status.flag = {trial.defence->node, label_with_time(scene, trial.defence->label, trial.defence->at_us),
                  status.tone};
   return status;
 }
@@ -125,9 +131,8 @@ StoryStatus calm_status(const Scene& scene, const Story& story) {
   if (const Incident* violation = report.latest(LiveStatus::violated)) {
     status.headline =
         t("No violation for {}", {clock_text(scene.timeline->cursor_us() - violation->to_us, 0)});
-    status.sentence =
-        t("The violation at {} remains part of this run.", {clock_text(violation->from_us, 1)});
-    status.flag = flag_of(*violation);
+    status.sentence = t("The earlier violation remains part of this run.");
+    status.flag = flag_of(scene, *violation);
     return status;
   }
   if (story.has_survived_by_luck(scene)) {
@@ -161,10 +166,10 @@ StoryStatus troubled_status(const Scene& scene, const LiveReport& report) {
       enumerator_name_of(report.status), viz::Status::warning, {}, translated(cause.sentence)};
   if (report.status == LiveStatus::violated) {
     status.tone = viz::Status::bad;
-    status.flag = flag_of(cause);
+    status.flag = flag_of(scene, cause);
     status.headline = status.flag->text;
   } else if (report.status == LiveStatus::blocked) {
-    status.flag = flag_of(cause);
+    status.flag = flag_of(scene, cause);
     status.headline = status.flag->text;
   } else if (report.is_total_outage) {
     status.headline = t("Unavailable");
@@ -193,13 +198,21 @@ Phrase standing_faults_text(const Session& session, const StandingFaults& faults
   return joined(parts, " ");
 }
 
-NetworkDrawing::Flag flag_of(const Incident& incident) {
-  if (incident.kind != LiveStatus::violated)
-    return {incident.node, t("Blocked since {}", {clock_text(incident.from_us, 1)}),
-            viz::Status::warning};
-  if (incident.label.empty())
-    return {incident.node, t("Failure at {}", {clock_text(incident.from_us, 1)}), viz::Status::bad};
-  return {incident.node, label_with_time(incident.label, incident.from_us), viz::Status::bad};
+bool has_wall_clocks(const Scene& scene) {
+  const auto is_clock = [](const viz::Card& card) {
+    return card.value && card.value->kind == viz::Cell::Kind::clock;
+  };
+  const auto& cards = scene.views.shown().cards;
+  return shows_clock_faces(scene) || std::any_of(cards.begin(), cards.end(), is_clock);
+}
+
+NetworkDrawing::Flag flag_of(const Scene& scene, const Incident& incident) {
+  if (incident.kind != LiveStatus::violated) {
+    const std::string since = t("Blocked since {}", {clock_text(incident.from_us, 1)});
+    return {incident.node, names_times(scene) ? since : std::string(t("Blocked")), viz::Status::warning};
+  }
+  const Phrase label = incident.label.empty() ? phrase("Failure") : incident.label;
+  return {incident.node, label_with_time(scene, label, incident.from_us), viz::Status::bad};
 }
 
 std::string remedy_name(const Scene& scene) {

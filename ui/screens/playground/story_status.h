@@ -21,8 +21,9 @@ struct StoryStatus {
   std::optional<NetworkDrawing::Flag> flag = {};  // the incident that the sentence is about
 };
 
-// Names the incident and its time, beside its node.
-NetworkDrawing::Flag flag_of(const Incident& incident);
+bool has_wall_clocks(const Scene& scene);
+// Names the incident beside its node, with its time if the screen has a clock for that time.
+NetworkDrawing::Flag flag_of(const Scene& scene, const Incident& incident);
 Phrase standing_faults_text(const Session& session, const StandingFaults& faults);
 
 // Requires: the open scenario is a playground, and the story has followed it.

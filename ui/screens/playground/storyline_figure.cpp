@@ -62,7 +62,7 @@ std::vector<StagedRun> storyline_runs(Workspace& workspace, const StorylinePlaye
   if (follows_storyline(workspace)) return runs;
   for (StagedRun& staged : runs) {
     const std::optional<Incident> trouble = present_trouble(*staged.run);
-    if (trouble && trouble->kind != LiveStatus::unavailable) staged.flag = flag_of(*trouble);
+    if (trouble && trouble->kind != LiveStatus::unavailable) staged.flag = flag_of(workspace, *trouble);
   }
   return runs;
 }
