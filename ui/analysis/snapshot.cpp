@@ -112,6 +112,22 @@ void WorldSnapshot::take_nodes(const Session& session, double now_s, bool fresh)
   }
 }
 
+const Island* WorldSnapshot::wall_across(const LinkShown& link) const {
+  if (!link.cut_ab || !link.cut_ba || !detailed()) return nullptr;
+  for (const Island& island : islands) {
+    const auto leaves = [&](const LinkShown& one) {
+      const auto has = [](const std::vector<NodeId>& group, NodeId node) {
+        return std::find(group.begin(), group.end(), node) != group.end();
+      };
+      return (has(island.nodes, one.a) && has(island.unreached, one.b)) ||
+             (has(island.nodes, one.b) && has(island.unreached, one.a));
+    };
+    if (!island.one_way && leaves(link) && std::count_if(links.begin(), links.end(), leaves) > 1)
+      return &island;
+  }
+  return nullptr;
+}
+
 void WorldSnapshot::set_detail(const LessonDetail& detail) {
   if (detail == detail_) return;
   detail_ = detail;

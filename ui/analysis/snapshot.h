@@ -102,6 +102,9 @@ struct WorldSnapshot {
   Row before;
 
   bool detailed() const { return static_cast<std::int32_t>(nodes.size()) <= detailed_nodes_max; }
+  // The island whose border cuts this link and others in both directions, or null. That border is
+  // drawn, named and healed as one partition.
+  const Island* wall_across(const LinkShown& link) const;
 
   // True when anything was taken anew.
   // `playing`: several steps at once are a walk, not a jump, and what they change may glow; the

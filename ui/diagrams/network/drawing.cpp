@@ -94,7 +94,7 @@ void NetworkDrawing::place_scissors(const Scene& scene) {
   const std::size_t first = taken_.size();
   for (std::size_t i = 0; i < links.size(); ++i) {
     const LinkShown& link = links[i];
-    if ((!link.cut_ab && !link.cut_ba) || crosses_wall(scene, link)) continue;
+    if ((!link.cut_ab && !link.cut_ba) || scene.moment.wall_across(link) != nullptr) continue;
     const Route route = route_between(scene, link.a, link.b);
     float least = 1e9f;
     Rect best;
@@ -170,7 +170,7 @@ void NetworkDrawing::draw_lesson_marks(const Scene& scene) const {
 
 bool NetworkDrawing::shows_link(const Scene& scene, const LinkShown& link) const {
   if (!scene.stage.is_simplified || spoken_.is_used(link.a, link.b)) return true;
-  if (link.cut_ab || link.cut_ba) return !crosses_wall(scene, link);
+  if (link.cut_ab || link.cut_ba) return scene.moment.wall_across(link) == nullptr;
   return scene.stage.draws_unused_link(link.a, link.b);
 }
 
@@ -192,7 +192,7 @@ void NetworkDrawing::draw_links(const Scene& scene) const {
     const bool hot = gesture_.over.link == static_cast<std::int64_t>(i);
     const Route route = route_between(scene, link.a, link.b);
     const Surface surface = surface_.dimmed(!hot && focus_.dims(link.a, link.b));
-    if (crosses_wall(scene, link) && !hot) {
+    if (scene.moment.wall_across(link) != nullptr && !hot) {
       draw::dashed(surface, draw::Path::open, route.points(), with_alpha(p.link, 0.7f), px(1),
                    px(2), px(6));
       continue;

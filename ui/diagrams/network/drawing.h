@@ -228,7 +228,6 @@ class NetworkDrawing {
   void draw_zones(const Scene& scene);
 
   // drawing_partitions.cpp
-  static bool crosses_wall(const Scene& scene, const LinkShown& link);
   void draw_islands(const Scene& scene);
   void draw_island_captions(const Scene& scene);
 

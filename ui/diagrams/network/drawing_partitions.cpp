@@ -33,27 +33,6 @@ std::vector<ImVec2> convex_hull(std::vector<ImVec2> points) {
 
 }  // namespace
 
-// Whether the link is one of several that the border of an island cuts in both directions. That
-// border then stands for all of them; scissors are for a single link.
-bool NetworkDrawing::crosses_wall(const Scene& scene, const LinkShown& link) {
-  if (!link.cut_ab || !link.cut_ba || !scene.moment.detailed()) return false;
-  return std::any_of(
-      scene.moment.islands.begin(), scene.moment.islands.end(), [&](const Island& island) {
-        const auto leaves = [&](const LinkShown& one) {
-          const auto has = [&](NodeId node) {
-            return std::find(island.nodes.begin(), island.nodes.end(), node) != island.nodes.end();
-          };
-          const NodeId outside = has(one.a) ? one.b : one.a;
-          return has(one.a) != has(one.b) &&
-                 std::find(island.unreached.begin(), island.unreached.end(), outside) !=
-                     island.unreached.end();
-        };
-        const auto other = [&](const LinkShown& one) { return &one != &link && leaves(one); };
-        return !island.one_way && leaves(link) &&
-               std::any_of(scene.moment.links.begin(), scene.moment.links.end(), other);
-      });
-}
-
 // Every island's region takes in its nodes and what is written below them.
 void NetworkDrawing::draw_islands(const Scene& scene) {
   coasts_.clear();

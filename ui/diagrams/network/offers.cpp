@@ -8,6 +8,7 @@
 #include "core/base/names.h"
 #include "core/run/input_words.h"
 #include "core/scenario/lessons/lesson.h"
+#include "ui/diagrams/network/wall.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
@@ -57,7 +58,9 @@ std::vector<Input> faults_of_node(const Session& session, NodeId node,
   return inputs;
 }
 
-std::vector<Input> faults_of_link(const LinkShown& link, std::span<const Action> allowed) {
+std::vector<Input> faults_of_link(const Scene& scene, const LinkShown& link, std::span<const Action> allowed) {
+  if (const Island* island = scene.moment.wall_across(link))
+    return {Wall{.inside = island->nodes, .heals = true}.input(scene.session())};
   std::vector<Input> inputs;
   if (!(link.cut_ab && link.cut_ba) && allows_fault(allowed, Action::cut))
     inputs.push_back(on_link(Action::cut, 0, link.a, link.b));
@@ -120,6 +123,8 @@ std::string offer_label(const Session& session, const NetworkTarget& target, Inp
                         bool is_one_of_several) {
   if (target.kind == ToolTarget::link && is_reconnection(input))
     return translated(describe_input(input, session));
+  if (input.action == Action::heal && input.groups.size() == 2 && input.groups[0].size() > 1)
+    return std::string(t("Heal this partition"));
   if (input.action == Action::delay && !is_one_of_several) input.duration_us = 0;
   return capitalized(translated(describe_input_briefly(input, session)));
 }
@@ -138,7 +143,7 @@ Offers fault_offers(const Scene& scene, std::span<const Action> allowed) {
     if (target.kind == ToolTarget::node)
       return faults_of_node(scene.session(), target.node(), allowed);
     if (target.kind == ToolTarget::link)
-      return faults_of_link(scene.moment.links[target.index], allowed);
+      return faults_of_link(scene, scene.moment.links[target.index], allowed);
     return faults_of_message(scene, scene.moment.messages[target.index], allowed);
   };
   return {.of = faults_of, .draws_walls = allows_fault(allowed, Action::cut)};

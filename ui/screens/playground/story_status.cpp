@@ -109,7 +109,7 @@ std::optional<StoryStatus> unproven_status(const Scene& scene, const StandingFau
     return StoryStatus{disturbed_status, viz::Status::plain,
                        std::string(is_served && !is_waiting ? t("Still serving requests")
                                                             : t("A fault is in effect")),
-                       translated(standing_faults_text(scene.session(), faults))};
+                       standing_faults_text(scene, faults)};
   }
   const bool has_settled = now_us - *disturbed_us >= settling_s * second_us;
   if (has_settled && !is_waiting && (is_served || recent.empty())) return std::nullopt;
@@ -181,11 +181,11 @@ StoryStatus troubled_status(const Scene& scene, const LiveReport& report) {
 
 }  // namespace
 
-Phrase standing_faults_text(const Session& session, const StandingFaults& faults) {
+std::string standing_faults_text(const Scene& scene, const StandingFaults& faults) {
   const auto names = [&](const std::vector<NodeId>& nodes) {
     std::vector<Phrase> each;
     each.reserve(nodes.size());
-    for (const NodeId node : nodes) each.emplace_back(session.node_name(node));
+    for (const NodeId node : nodes) each.emplace_back(scene.session().node_name(node));
     return joined(each, ", ");
   };
   std::vector<Phrase> parts;
@@ -193,9 +193,17 @@ Phrase standing_faults_text(const Session& session, const StandingFaults& faults
   if (!faults.paused.empty()) parts.push_back(phrase("Paused: {}.", {names(faults.paused)}));
   if (!faults.wrong_clocks.empty())
     parts.push_back(phrase("Wrong clock: {}.", {names(faults.wrong_clocks)}));
-  if (faults.cut_links > 0)
-    parts.push_back(plural(faults.cut_links, "{} link is cut.", "{} links are cut."));
-  return joined(parts, " ");
+  std::vector<const Island*> walls;
+  std::size_t cut_links = 0;
+  for (const LinkShown& link : scene.moment.links) {
+    const Island* wall = scene.moment.wall_across(link);
+    if (wall == nullptr && (link.cut_ab || link.cut_ba)) ++cut_links;
+    if (wall == nullptr || std::find(walls.begin(), walls.end(), wall) != walls.end()) continue;
+    walls.push_back(wall);
+    parts.push_back(phrase("A partition cuts off {}.", {names(wall->nodes)}));
+  }
+  if (cut_links > 0) parts.push_back(plural(cut_links, "{} link is cut.", "{} links are cut."));
+  return scene.views.shown_text(joined(parts, " "));
 }
 
 bool has_wall_clocks(const Scene& scene) {

@@ -24,7 +24,8 @@ struct StoryStatus {
 bool has_wall_clocks(const Scene& scene);
 // Names the incident beside its node, with its time if the screen has a clock for that time.
 NetworkDrawing::Flag flag_of(const Scene& scene, const Incident& incident);
-Phrase standing_faults_text(const Session& session, const StandingFaults& faults);
+// Names the faults as they are drawn: a wall is one partition, however many links it cuts.
+std::string standing_faults_text(const Scene& scene, const StandingFaults& faults);
 
 // Requires: the open scenario is a playground, and the story has followed it.
 StoryStatus story_status(const Scene& scene, const Story& story);

@@ -84,8 +84,7 @@ FigureCaption storyline_caption(const Workspace& workspace, const Story& story,
   if (sentences.front() == sentences.back()) {
     if (!sentences.front().empty()) return {{}, {}, sentences.front()};
     if (const StandingFaults& faults = story.report().faults; faults.any())
-      return {
-          {}, {}, workspace.views.shown_text(standing_faults_text(workspace.session(), faults))};
+      return {{}, {}, standing_faults_text(workspace, faults)};
     return {{}, {}, std::string(t("Click a node, a link or a message to inject a fault."))};
   }
   const std::size_t troubled = sentences.front().empty() ? 1 : 0;
