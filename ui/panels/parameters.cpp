@@ -23,7 +23,8 @@ bool is_on_off(const ParameterInfo& info, const std::vector<std::int64_t>& value
   return first == "off" || first == "none";
 }
 
-void knob_label(RunDocument& document, const Knob& knob, const ParameterInfo& info,
+// Returns true if the label was pressed.
+bool knob_label(RunDocument& document, const Knob& knob, const ParameterInfo& info,
                 const Rect& rect) {
   const std::string label = knob_title(document.scenario, knob);
   const Touch touch = touch_area(document.controls, "parameter." + knob.name, rect);
@@ -36,6 +37,7 @@ void knob_label(RunDocument& document, const Knob& knob, const ParameterInfo& in
                     palette().text, label);
   }
   if (touch.hovered) tip(translated(info.sentence));
+  return touch.pressed;
 }
 
 // Returns the value that the user has chosen in this frame, or else the current value.
@@ -49,10 +51,10 @@ std::int64_t knob_row(RunDocument& document, const Knob& knob, const ParameterIn
   const std::string name = "set." + knob.name;
   if (is_on_off(info, values)) {
     const float width = std::max(switch_width(), px(document.controls.touch ? 44 : 0));
-    knob_label(document, knob, info, {row.x, row.y, row.w - width - px(8), row.h});
+    const bool is_label_pressed = knob_label(document, knob, info, {row.x, row.y, row.w - width, row.h});
     const bool pressed = switch_control(document.controls, name,
                                         {row.right() - width, row.y, width, row.h}, position == 1);
-    return pressed ? values[(position + 1) % values.size()] : current;
+    return pressed || is_label_pressed ? values[(position + 1) % values.size()] : current;
   }
   float label_width = row.w * knob_label_share;
   if (info.unit == Unit::choice) {  // a long choice takes room from its label
