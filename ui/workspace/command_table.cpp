@@ -224,21 +224,21 @@ const Command network_commands[] = {
     tool_command(
         "cut", ImGuiKey_C, Icon::scissors, translatable("Cut"),
         translatable(
-            "Click a link to cut it, or drag across several links. Click again to heal it")),
+            "Select a link to cut or heal it, or drag across several links")),
     tool_command(
         "partition", ImGuiKey_L, Icon::lasso, translatable("Partition"),
         translatable(
-            "Draw a line between nodes, or a loop around some. Click a partition to heal it")),
+            "Draw a line between nodes, or a loop around some. Select a partition to heal it")),
     tool_command(
         "pause", ImGuiKey_P, Icon::pause_bars, translatable("Pause"),
-        translatable("Pause a node, as a long garbage collection would. Click again to resume it")),
+        translatable("Pause a node, as a long garbage collection would. Select it again to resume it")),
     tool_command(
         "crash", ImGuiKey_X, Icon::cross, translatable("Crash"),
         translatable(
-            "Crash a node: it loses its memory and keeps its disk. Click again to restart it")),
+            "Crash a node: it loses its memory and keeps its disk. Select it again to restart it")),
     tool_command(
         "clock", ImGuiKey_K, Icon::clock, translatable("Clock"),
-        translatable("Drag a node's clock to make it drift. Click the clock to step it or to "
+        translatable("Drag a node's clock to make it drift. Select the clock to step it or to "
                      "turn NTP on or off")),
     {.name = "manual",
      .argument = "toggle",

@@ -173,7 +173,7 @@ void RunDocument::set_manual(bool on) {
   setup.manual = on;
   const Status done = restart_with(setup);
   if (!done) return say_toast(done.error_phrase(), Tone::bad);
-  say_toast(on ? phrase("Restarted in manual mode. Click a message beside a node to deliver it.")
+  say_toast(on ? phrase("Restarted in manual mode. Select a message beside a node to deliver it.")
                : phrase("Restarted with automatic message delivery."));
 }
 

@@ -155,7 +155,7 @@ StoryStatus calm_status(const Scene& scene, const Story& story) {
   } else if (const Goal* goal = story.guide.goal(); goal != nullptr && goal->pair) {
     status.sentence = translated(scene.scenario, goal->hint);
   } else if (scene.places.form != Form::narrow && scene.views.shown().summary.empty()) {
-    status.sentence = t("Click a node, a link or a message to inject a fault.");
+    status.sentence = fault_invitation(scene);
   }
   return status;
 }
@@ -221,6 +221,11 @@ NetworkDrawing::Flag flag_of(const Scene& scene, const Incident& incident) {
   }
   const Phrase label = incident.label.empty() ? phrase("Failure") : incident.label;
   return {incident.node, label_with_time(scene, label, incident.from_us), viz::Status::bad};
+}
+
+std::string fault_invitation(const Scene& scene) {
+  return std::string(scene.touch ? t("Tap a node, a link or a message to inject a fault.")
+                                 : t("Click a node, a link or a message to inject a fault."));
 }
 
 std::string remedy_name(const Scene& scene) {

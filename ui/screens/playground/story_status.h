@@ -26,6 +26,7 @@ bool has_wall_clocks(const Scene& scene);
 NetworkDrawing::Flag flag_of(const Scene& scene, const Incident& incident);
 // Names the faults as they are drawn: a wall is one partition, however many links it cuts.
 std::string standing_faults_text(const Scene& scene, const StandingFaults& faults);
+std::string fault_invitation(const Scene& scene);
 
 // Requires: the open scenario is a playground, and the story has followed it.
 StoryStatus story_status(const Scene& scene, const Story& story);

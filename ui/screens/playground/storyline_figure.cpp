@@ -85,7 +85,7 @@ FigureCaption storyline_caption(const Workspace& workspace, const Story& story,
     if (!sentences.front().empty()) return {{}, {}, sentences.front()};
     if (const StandingFaults& faults = story.report().faults; faults.any())
       return {{}, {}, standing_faults_text(workspace, faults)};
-    return {{}, {}, std::string(t("Click a node, a link or a message to inject a fault."))};
+    return {{}, {}, fault_invitation(workspace)};
   }
   const std::size_t troubled = sentences.front().empty() ? 1 : 0;
   return {{}, runs[troubled].title + ":", sentences[troubled]};
