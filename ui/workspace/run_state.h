@@ -104,7 +104,7 @@ struct SequenceState {
 };
 
 struct RunState {
-  bool is_held = false;  // playback waits while the user chooses an action for a message
+  bool is_held = false;  // playback waits while the user chooses an action
   double carry_us = 0;   // the part of a microsecond not yet played
   std::optional<PendingSeek> pending_seek;
   bool share_is_ready = false;  // the run was simulated as far as its share link needs

@@ -118,6 +118,7 @@ class Canvas : private NetworkDrawing {
 
   Menu asked_ = Menu::none;  // to be opened in this frame
   Menu shown_ = Menu::none;  // the one that was opened last
+  bool was_menu_open_ = false;  // playback waits meanwhile
   ImVec2 anchor_;
   ImVec2 pivot_;
   ImVec2 menu_size_{0, 0};   // of the one that was shown last

@@ -71,7 +71,9 @@ void Canvas::menus(RunDocument& document) {
     menu_size_ = {px(menu_width_css + 12), px(asked_ == Menu::message ? 250 : 200)};
     shown_ = std::exchange(asked_, Menu::none);
   }
-  if (!begin_menu(document)) return;
+  const bool is_open = begin_menu(document);
+  if (std::exchange(was_menu_open_, is_open) || is_open) document.is_held = is_open;
+  if (!is_open) return;
   (this->*menu_contents[static_cast<std::size_t>(shown_)])(document);
   ImGui::Dummy({px(menu_width_css), 0});
   // ImGui does not know the popup's size in its first frame.

@@ -73,8 +73,7 @@ void OfferRow::aim(Scene& scene, const NetworkTarget& target) {
   was_playing_ = scene.is_playing();
   if (target.kind == ToolTarget::link)
     along_link_ = ImGui::GetIO().MousePos - scene.network.links[target.index];
-  if (target.kind != ToolTarget::message) return;
-  message_ = scene.moment.messages[target.index].id;
+  if (target.kind == ToolTarget::message) message_ = scene.moment.messages[target.index].id;
   scene.is_held = true;
 }
 
@@ -93,7 +92,7 @@ void OfferRow::open_by_key(Scene& scene, const NetworkTarget& target) {
 }
 
 void OfferRow::close(Scene& scene) {
-  if (message_ != 0) scene.is_held = false;
+  if (phase_ != Phase::closed) scene.is_held = false;
   *this = {};
 }
 
@@ -130,7 +129,7 @@ std::optional<NetworkTarget> OfferRow::follow(Scene& scene, Controls& controls) 
     return {};
   }
   anchor_ = target_square(scene, *target).center() + along_link_;
-  if (message_ != 0) scene.is_held = true;
+  scene.is_held = true;
   return target;
 }
 

@@ -15,8 +15,8 @@ namespace netsplit::ui {
 
 class OfferRow {
  public:
-  // The pointer has gone down. If it is on a message, playback waits until the row closes, so that
-  // the message does not arrive.
+  // The pointer has gone down. If it is on a target, playback waits until the row closes, so that
+  // the user does not miss the moment.
   void aim_at_pointer(Scene& scene, const NetworkDrawing& network, const Offers& offers);
   // The press was a click. Selects the target that was aimed at, or nothing, and shows the row.
   void open(Scene& scene);
