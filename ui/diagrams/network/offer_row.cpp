@@ -182,11 +182,20 @@ std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
   const float height = px(scene.touch || scene.places.form == Form::narrow ? 44 : 32);
   const Rect inside = bounds.grown(-px(6));
   std::vector<Rect> rects = lay_out_offer_buttons(buttons, height, inside.w);
+  const std::string content = target.kind == ToolTarget::message && !scene.stage.is_simplified
+                                  ? label_of(scene.session(), scene.moment.messages[target.index])
+                                  : std::string();
+  const auto write_content = [&](Surface surface, const Rect& room) {
+    if (content.empty()) return 0.f;
+    return draw::paragraph(surface, room.x, room.y, room.w, Type::mono_small, palette().text, content) + px(6);
+  };
+  const float content_height = write_content(nullptr, {0, 0, size_of_buttons(rects).x, 0});
+  for (Rect& rect : rects) rect.y += content_height;
   const float radius = target.kind == ToolTarget::link ? 0 : target_square(scene, target).w / 2;
   const auto placed = [&](const std::vector<Rect>& layout) {
     return place(scene, network, size_of_buttons(layout), radius + px(24), inside);
   };
-  if (!offset_) {  // a crowded network may have room only for a column of buttons
+  if (!offset_ && content.empty()) {  // a crowded network may have room only for a column of buttons
     const float row_depth = depth_in_nodes(scene, placed(rects));
     offset_.reset();
     const Rect column = placed(stacked_buttons(rects));
@@ -203,6 +212,8 @@ std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
                  px(1.2f), px(4), px(3));
   }
   draw::card(surface, rect_.grown(px(4)), palette().sky, palette().panel, px(10));
+  write_content(surface, rect_);
+  if (!content.empty()) controls.add_text(OutlineRole::text, content);
   if (std::exchange(takes_focus_, false)) controls.focus_on(buttons.front().name);
   has_focus_ = false;
   std::optional<std::size_t> pressed;
