@@ -38,7 +38,9 @@ Status play_to_outcome(App& app) {
                                : nullptr;
   if (playground == nullptr) workspace.command("verify", {});
   if (workspace.has_storyline()) {
-    while (playground != nullptr && playground->storyline().next(workspace)) {
+    const std::vector<StoryMoment>& moments = workspace.scenario.playground->storyline->moments;
+    const std::size_t outcome = moments.size() - (moments.back().then.empty() ? 1 : 2);
+    while (playground != nullptr && playground->storyline().next(workspace).value_or(SIZE_MAX) <= outcome) {
       workspace.command("next_move", {});
       workspace.finish_seek();
     }

@@ -143,6 +143,8 @@ struct StoryMoment {
   Time at_us = 0;
   std::string text;
   bool is_compared = false;  // the run is drawn beside the same run with the remedy
+  // What the button does at the time of the moment before. Only the last moment may have this.
+  std::vector<Input> then = {};
   friend bool operator==(const StoryMoment&, const StoryMoment&) = default;
 };
 

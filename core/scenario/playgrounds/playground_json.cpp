@@ -350,14 +350,16 @@ Json goal_json(const Goal& goal, const SetupNames& names) {
   return json;
 }
 
-Storyline read_storyline(const JsonCursor& at, bool has_remedy) {
+Storyline read_storyline(const JsonCursor& at, SetupNames& names, bool has_remedy) {
   at.only_keys({"moments", "titles"});
   Storyline storyline;
   if (const auto titles = at.find("titles")) storyline.titles = titles->texts(2, title_bytes_max);
   const auto moments = at.require("moments");
   if (!moments) return storyline;
   for (const JsonCursor& item : moments->items(story_moments_max)) {
-    item.only_keys({"button", "at", "text", "compare"});
+    item.only_keys({"button", "then", "at", "text", "compare"});
+    const StoryMoment before = storyline.moments.empty() ? StoryMoment{} : storyline.moments.back();
+    if (!before.then.empty()) item.fail(R"(expected no further moment after one with "then")");
     StoryMoment& moment = storyline.moments.emplace_back();
     if (const auto button = item.find("button")) moment.button = button->text(title_bytes_max);
     if (const auto time = item.require("at"))
@@ -366,17 +368,24 @@ Storyline read_storyline(const JsonCursor& at, bool has_remedy) {
     if (const auto compare = item.find("compare")) moment.is_compared = compare->flag();
     if (moment.is_compared && (!has_remedy || storyline.titles.size() != 2))
       item.fail(R"("compare" needs the playground's "remedy", and two "titles")");
+    const auto actions = item.find("then");
+    if (!actions) continue;
+    if (storyline.moments.size() == 1 || moment.at_us <= before.at_us)
+      item.fail(R"("then" needs a moment with an earlier time just before this one)");
+    for (const JsonCursor& line : actions->items(suggested_actions_max))
+      moment.then.push_back(read_action(line, names));
   }
   if (storyline.moments.size() < 2) moments->fail("expected at least two moments");
   return storyline;
 }
 
-Json storyline_json(const Storyline& storyline) {
+Json storyline_json(const Storyline& storyline, const SetupNames& names) {
   Json json = Json::object();
   if (!storyline.titles.empty()) json["titles"] = storyline.titles;
   for (const StoryMoment& moment : storyline.moments) {
     Json item = Json::object();
     if (!moment.button.empty()) item["button"] = moment.button;
+    for (const Input& input : moment.then) item["then"].push_back(action_json(input, names));
     item["at"] = format_duration(moment.at_us);
     item["text"] = moment.text;
     if (moment.is_compared) item["compare"] = true;
@@ -408,7 +417,7 @@ Playground read_playground(const JsonCursor& at, SetupNames& names) {
       playground.goals.push_back(read_goal(item, names, playground));
   }
   if (const auto storyline = at.find("storyline")) {
-    playground.storyline = read_storyline(*storyline, playground.remedy.has_value());
+    playground.storyline = read_storyline(*storyline, names, playground.remedy.has_value());
     if (!playground.storyline->moments.empty())
       playground.start_us = playground.storyline->moments.front().at_us;
     if (playground.exercise || !playground.goals.empty())
@@ -433,7 +442,7 @@ Json playground_json(const Playground& playground, const SetupNames& names) {
   if (playground.exercise) json["exercise"] = exercise_json(*playground.exercise, names);
   if (playground.remedy) json["remedy"] = remedy_json(*playground.remedy, names);
   for (const Goal& goal : playground.goals) json["goals"].push_back(goal_json(goal, names));
-  if (playground.storyline) json["storyline"] = storyline_json(*playground.storyline);
+  if (playground.storyline) json["storyline"] = storyline_json(*playground.storyline, names);
   if (!playground.picture.empty()) json["picture"] = playground.picture;
   if (!playground.conclusion.empty()) json["conclusion"] = playground.conclusion;
   if (!playground.lesson.empty()) json["lesson"] = playground.lesson;

@@ -222,7 +222,7 @@ std::optional<Status> PlaygroundScreen::storyline_command(Workspace& workspace,
     return storyline_.play_to(workspace, static_cast<std::size_t>(compared - moments.begin()));
   }
   if (name != "next_move" || !argument.empty()) return std::nullopt;
-  if (!follows_storyline(workspace) || (is_between_moments(workspace) && workspace.is_playing()))
+  if (!storyline_.is_followed(workspace) || (is_between_moments(workspace) && workspace.is_playing()))
     return storyline_.jump_to(workspace, storyline_.index());
   return storyline_.play_to(workspace, storyline_.next(workspace).value_or(0));
 }

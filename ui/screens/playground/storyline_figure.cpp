@@ -52,14 +52,14 @@ std::vector<StagedRun> storyline_runs(Workspace& workspace, const StorylinePlaye
     const std::vector<std::string>& titles = workspace.scenario.playground->storyline->titles;
     // The titles of two schedules name events, which the reader's own faults can prevent.
     const bool are_titles_true =
-        follows_storyline(workspace) ||
+        player.is_followed(workspace) ||
         remedy_of(workspace.scenario)->changes.find(R"("script")") == std::string::npos;
     for (std::size_t i = 0; i < runs.size(); ++i) {
       runs[i].title = are_titles_true ? std::string(translated(workspace.scenario, titles[i]))
                                       : t("Run {}", {i + 1});
     }
   }
-  if (follows_storyline(workspace)) return runs;
+  if (player.is_followed(workspace)) return runs;
   for (StagedRun& staged : runs) {
     const std::optional<Incident> trouble = present_trouble(*staged.run);
     if (trouble && trouble->kind != LiveStatus::unavailable) staged.flag = flag_of(workspace, *trouble);
@@ -77,7 +77,7 @@ FigureCaption storyline_caption(const Workspace& workspace, const Story& story,
                                 const StorylinePlayer& player, const std::vector<StagedRun>& runs) {
   if (player.has_arrived(workspace))
     return {{}, {}, std::string(translated(workspace.scenario, player.moment(workspace).text))};
-  if (is_between_moments(workspace) && follows_storyline(workspace)) return {};
+  if (is_between_moments(workspace) && player.is_followed(workspace)) return {};
   std::vector<std::string> sentences;
   sentences.reserve(runs.size());
   for (const StagedRun& staged : runs) sentences.push_back(trouble_sentence(*staged.run));
@@ -98,7 +98,7 @@ struct SceneButton {
 
 SceneButton main_scene_button(const Workspace& workspace, const StorylinePlayer& player) {
   const Playground& playground = *workspace.scenario.playground;
-  if (!follows_storyline(workspace)) {
+  if (!player.is_followed(workspace)) {
     if (std::optional<StageAction> play = authors_story_action(workspace)) return {*play, true};
     return {{"status.next_moment", std::string(t("Back to the story")), "next_move"}, false};
   }
@@ -109,16 +109,18 @@ SceneButton main_scene_button(const Workspace& workspace, const StorylinePlayer&
              "next_move"},
             true};
   if (playground.suggestions.size() > 1)
-    return {{"suggestion.1", suggestion_label(workspace, 1), "suggestion:1"}, true};
+    return {{"suggestion.1", suggestion_label(workspace, 1), "suggestion:1"}, false};
   return {{"status.next_moment", std::string(t("Try it again")), "next_move"}, false};
 }
 
-// Takes its place from the left of `row`, and returns its command if it was pressed.
+// Takes its place from the left of `row`, and returns its command if it was pressed. A button
+// without a name leaves its place empty.
 std::string scene_button(Controls& controls, Rect& row, const SceneButton& shown, float width) {
   ButtonLook look{.label = shown.action.label, .loud = shown.is_loud};
   const Rect place{row.x, row.y, std::min(row.w, width), row.h};
   look.left = button_width(look) > place.w;  // the label then takes two lines
   row = Rect::between({std::min(row.right(), place.right() + px(8)), row.y}, row.max());
+  if (shown.action.name.empty()) return {};
   return button(controls, shown.action.name, place, look) ? shown.action.command : "";
 }
 
@@ -153,15 +155,16 @@ SceneChoice draw_scene_controls(Workspace& workspace, const StorylinePlayer& pla
     main.w = std::min(main_button_width(workspace), main.w / 2);
     rest = Rect::between({main.right() + px(8), main.y}, at.controls.max());
   }
-  if (!follows_storyline(workspace) && figure_play_button(workspace, main, false))
+  if (!player.is_followed(workspace) && figure_play_button(workspace, main, false))
     take("toggle_play");
   const SceneButton shown = main_scene_button(workspace, player);
   controls.default_focus = shown.action.name;
   take(scene_button(controls, main, shown, main.w));
   if (!playground.suggestions.empty()) {
     const SceneButton request{{"suggestion.0", suggestion_label(workspace, 0), "suggestion:0"}};
-    take(scene_button(controls, rest, request,
-                      std::min(rest.w * 0.55f, button_width({.label = request.action.label}))));
+    const bool has_begun = player.index() > 0 || !player.is_followed(workspace);
+    const float width = std::min(rest.w * 0.55f, button_width({.label = request.action.label}));
+    take(scene_button(controls, rest, has_begun ? request : SceneButton{}, width));
   }
   const std::size_t count = playground.storyline->moments.size();
   const SliderResult slider =

@@ -19,9 +19,16 @@ const std::vector<StoryMoment>& moments_of(const Scene& scene) {
   return scene.scenario.playground->storyline->moments;
 }
 
-Setup storyline_setup(const Scene& scene) {
+// A closing moment's inputs count as the reader's, so that they reach the compared run too.
+Setup storyline_setup(const Scene& scene, const StoryMoment& moment) {
   Setup setup = original_playground(scene).setup;
   std::erase_if(setup.script, [](const Input& input) { return input.by_hand; });
+  for (Input input : moment.then) {
+    input.by_hand = true;
+    input.at_us = moments_of(scene).end()[-2].at_us;
+    std::erase_if(setup.script, [&](const Input& later) { return later.at_us > input.at_us; });
+    setup.script.push_back(std::move(input));
+  }
   return setup;
 }
 
@@ -41,15 +48,17 @@ bool cancel_rest_of_story(Setup& setup) {
 void simulate_all_moments(RunDocument& run) {
   constexpr std::uint64_t steps_max = 500;
   Time last_us = 0;
-  for (const StoryMoment& moment : moments_of(run)) last_us = std::max(last_us, moment.at_us);
+  for (const StoryMoment& moment : moments_of(run)) {
+    if (moment.then.empty()) last_us = std::max(last_us, moment.at_us);
+  }
   run.simulate_to(last_us, steps_max);
 }
 
 }  // namespace
 
-bool follows_storyline(const Scene& scene) {
+bool StorylinePlayer::is_followed(const Scene& scene) const {
   const Setup& setup = scene.timeline->head().setup();
-  Setup told = storyline_setup(scene);
+  Setup told = storyline_setup(scene, moment(scene));
   told.until_us = setup.until_us;
   std::sort(told.parameters.begin(), told.parameters.end());
   Setup played = setup;
@@ -58,7 +67,7 @@ bool follows_storyline(const Scene& scene) {
 }
 
 void StorylinePlayer::follow(Workspace& workspace) {
-  if (follows_storyline(workspace)) {
+  if (is_followed(workspace)) {
     simulate_all_moments(workspace);
   } else if (Setup own = workspace.timeline->setup(); cancel_rest_of_story(own)) {
     const bool was_playing = workspace.is_playing();
@@ -81,25 +90,26 @@ const StoryMoment& StorylinePlayer::moment(const Scene& scene) const {
 }
 
 bool StorylinePlayer::has_arrived(const Scene& scene) const {
-  return scene.timeline->cursor_us() == moment(scene).at_us && follows_storyline(scene);
+  return scene.timeline->cursor_us() == moment(scene).at_us && is_followed(scene);
 }
 
 std::optional<std::size_t> StorylinePlayer::next(const Scene& scene) const {
-  if (!follows_storyline(scene)) return std::nullopt;
+  if (!is_followed(scene)) return std::nullopt;
   const std::size_t ahead = scene.timeline->cursor_us() < moment(scene).at_us ? index_ : index_ + 1;
   return ahead < moments_of(scene).size() ? std::optional(ahead) : std::nullopt;
 }
 
-Status StorylinePlayer::return_to_storyline(Workspace& workspace) {
+Status StorylinePlayer::return_to_storyline(Workspace& workspace, std::size_t index) {
+  index_ = index;
   workspace.stop();
   workspace.live = {};
   workspace.selected_node = nobody;
   workspace.selected_message = 0;
-  if (follows_storyline(workspace)) return Done{};
+  if (is_followed(workspace)) return Done{};
   if (remedy_of(workspace.scenario) != nullptr) {
     if (Status switched = switch_remedy(workspace, false); !switched) return switched;
   }
-  return workspace.vary(storyline_setup(workspace), 0);
+  return workspace.vary(storyline_setup(workspace, moment(workspace)), 0);
 }
 
 Status StorylinePlayer::play_to(Workspace& workspace, std::size_t index) {
@@ -108,10 +118,10 @@ Status StorylinePlayer::play_to(Workspace& workspace, std::size_t index) {
     return jump_to(workspace, index);
   const bool starts_again = target.at_us <= workspace.timeline->cursor_us() ||
                             target.is_compared != moment(workspace).is_compared ||
-                            !follows_storyline(workspace);
-  if (Status returned = return_to_storyline(workspace); !returned) return returned;
-  if (starts_again) workspace.seek_time(moments_of(workspace).front().at_us);
-  index_ = index;
+                            !is_followed(workspace);
+  const Time from_us = starts_again ? moments_of(workspace).front().at_us : workspace.timeline->cursor_us();
+  if (Status returned = return_to_storyline(workspace, index); !returned) return returned;
+  workspace.seek_time(from_us);
   workspace.live.stop_us = target.at_us;
   workspace.autoplay();
   follow(workspace);
@@ -119,8 +129,7 @@ Status StorylinePlayer::play_to(Workspace& workspace, std::size_t index) {
 }
 
 Status StorylinePlayer::jump_to(Workspace& workspace, std::size_t index) {
-  if (Status returned = return_to_storyline(workspace); !returned) return returned;
-  index_ = index;
+  if (Status returned = return_to_storyline(workspace, index); !returned) return returned;
   workspace.stop_at(moment(workspace).at_us);
   workspace.changed();
   follow(workspace);

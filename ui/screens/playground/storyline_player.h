@@ -20,6 +20,8 @@ class StorylinePlayer {
   // The moment that the run is at, is heading for, or was at when the reader left the storyline.
   std::size_t index() const { return index_; }
   const StoryMoment& moment(const Scene& scene) const;
+  // The reader has neither made a move nor changed a setting.
+  bool is_followed(const Scene& scene) const;
   // The moment's sentence describes the run at the cursor.
   bool has_arrived(const Scene& scene) const;
   // The moment that the main button leads to. Empty at the end, or if the reader has left.
@@ -35,14 +37,11 @@ class StorylinePlayer {
   void restore(Workspace& workspace, LinkView& view);
 
  private:
-  Status return_to_storyline(Workspace& workspace);
+  Status return_to_storyline(Workspace& workspace, std::size_t index);
 
   std::size_t index_ = 0;
   std::unique_ptr<RunDocument> other_;
   OpenRun::RunKey other_of_{0, -1, 0};
 };
-
-// The reader has neither made a move nor changed a setting.
-bool follows_storyline(const Scene& scene);
 
 }  // namespace netsplit::ui
