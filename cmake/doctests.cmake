@@ -57,7 +57,7 @@ text layout: every experiment*,timed reductions: *every experiment*,design reduc
 design reductions: *duplicate*,explanation: *every experiment*")
 endif()
 # ./dev test --matrix sets the variable. Without it, the sanitizers skip the tests that mainly search compiled protocols,
-# and run only one test of the window.
+# and run only two tests of the window.
 if(NETSPLIT_SANITIZE AND NOT "$ENV{NETSPLIT_REPETITIONS}")
   string(APPEND skipped_files "|^(core/(checkpoint|test_verdicts|doomed_states|symmetry|widening|phold)\
 |scenarios/(check|compare|fault_injection|fault_model|generators|lesson|library|meters|playgrounds|random_requests|shrink\
@@ -95,7 +95,8 @@ list(FILTER support_sources EXCLUDE REGEX "_test\\.cpp$")
 list(REMOVE_ITEM test_sources ${support_sources})
 if(NETSPLIT_SANITIZE AND NOT "$ENV{NETSPLIT_REPETITIONS}")
   list(FILTER test_sources EXCLUDE REGEX "/tests/ui/[^/]*$")
-  list(APPEND test_sources ${PROJECT_SOURCE_DIR}/tests/ui/random_controls_test.cpp)
+  list(APPEND test_sources ${PROJECT_SOURCE_DIR}/tests/ui/random_controls_test.cpp
+    ${PROJECT_SOURCE_DIR}/tests/ui/every_menu_test.cpp)
 endif()
 add_library(test_support STATIC ${support_sources})
 netsplit_test_options(test_support)

@@ -203,7 +203,7 @@ struct Views {
   std::optional<std::vector<std::string>> stamped_messages;
   bool stamps_form_cut = false;  // each node's last stamp lies on a cut, which is drawn
   std::vector<NodeId> leaders;   // drawn filled
-  Phrase summary;  // of the whole system, for a playground's status; may be empty
+  Phrase summary;                // of the whole system, for a playground's status; may be empty
   std::vector<NodeState> states;
   std::vector<UnsavedField> unsaved;
   // The protocol keeps logical clocks of its own, so the window hides those of the engine.

@@ -42,7 +42,7 @@ void Timeline::add_branch(std::unique_ptr<Session> head, BranchId parent, std::s
   traveller_.reset();
   cursor_us_ = 0;
   decide_open_end();
-  discard_old_branches(parent);
+  discard_other_branches();
 }
 
 void Timeline::decide_open_end() {
@@ -154,15 +154,15 @@ void Timeline::end_if_full() {
       std::min(branch.head->setup().until_us, branch.head->now_us() + end_margin_us));
 }
 
-// Open-ended branches other than the present one and the one just left share the memory of one
-// trace. The older ones keep only their schedules, and are simulated again on a visit.
-void Timeline::discard_old_branches(BranchId left) {
+// The other open-ended branches share the memory of two traces. Those that do not fit keep only
+// their schedules, and are simulated again on a visit.
+void Timeline::discard_other_branches() {
   std::int64_t bytes = 0;
   for (std::size_t at = branches_.size(); at-- > 0;) {
     Branch& branch = branches_[at];
-    if (!branch.open_ended || infos_[at].id == branch_ || infos_[at].id == left) continue;
+    if (!branch.open_ended || infos_[at].id == branch_) continue;
     bytes += branch.trace.bytes() + branch.own_bytes + branch.head->bytes_shared();
-    if (bytes <= limits_.live_trace_bytes_max || branch.head->steps() == 0) continue;
+    if (bytes <= 2 * limits_.live_trace_bytes_max || branch.head->steps() == 0) continue;
     for (; branch.keyframes.size() > 1; branch.keyframes.pop_back())
       give_up(branch, branch.keyframes.back());
     const Setup setup = branch.head->setup();
@@ -510,7 +510,7 @@ void Timeline::fork() {
   branch_ = info.id;
   infos_.push_back(std::move(info));
   branches_.push_back(std::move(branch));
-  discard_old_branches(infos_.back().parent);
+  discard_other_branches();
 }
 
 Status Timeline::restart(const Setup& setup) {
@@ -535,7 +535,8 @@ void Timeline::switch_to(BranchId id) {
 
 void Timeline::switch_near(BranchId id) {
   if (find_branch(id) == nullptr || id == branch_) return;
-  discard_old_branches(std::exchange(branch_, id));
+  branch_ = id;
+  discard_other_branches();
   foreign_cursor_ = true;  // the cursor is another branch's
   load_nearest([&](const Session& session) { return session.now_us() <= cursor_us_; });
   cursor_us_ = cursor_->now_us();

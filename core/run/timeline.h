@@ -44,7 +44,7 @@ struct TimelineLimits {
   std::int64_t live_trace_bytes_max = 12 << 20;
   // The protocol's own state, such as a log, cannot be discarded. An open-ended branch therefore
   // gets an end once all copies of its state have grown by this much.
-  std::int64_t live_growth_bytes_max = 40 << 20;
+  std::int64_t live_growth_bytes_max = 96 << 20;
 };
 
 class Timeline {
@@ -165,7 +165,7 @@ class Timeline {
   void keep_keyframe();
   void discard_old_past();
   void end_if_full();
-  void discard_old_branches(BranchId left);
+  void discard_other_branches();
   bool thin_out();
   void give_up(Branch& owner, const Keyframe& keyframe);
   void add_branch(std::unique_ptr<Session> head, BranchId parent, std::string name);

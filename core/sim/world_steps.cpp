@@ -373,9 +373,9 @@ std::int64_t WorldBase::bytes_held() const {
   each_message([&](const MessageRecord&, const void* content) {
     contents += bytes_elsewhere(*types_->message.schema, content);
   });
-  return static_cast<std::int64_t>(bytes) + contents + nodes_.bytes_held() + messages_.bytes_held() +
-         timers_.bytes_held() + links_.bytes_held() + history_.bytes_of_copy() +
-         facts_.bytes_of_copy();
+  return static_cast<std::int64_t>(bytes) + contents + nodes_.bytes_held() +
+         messages_.bytes_held() + timers_.bytes_held() + links_.bytes_held() +
+         history_.bytes_of_copy() + facts_.bytes_of_copy();
 }
 
 }  // namespace netsplit

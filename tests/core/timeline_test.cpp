@@ -356,7 +356,7 @@ TEST_CASE("timeline: a gesture that refers to nothing is refused and changes not
 TEST_CASE("timeline: keyframes stay within their budget, and come back anywhere all the same") {
   Setup setup = ticking(300);
   TimelineLimits limits;
-  limits.keyframe_bytes_max = 250'000;
+  limits.keyframe_bytes_max = 500'000;
   Timeline timeline = open(setup, limits);
   for (int i = 0; i < 5'000; ++i) {
     Input input = tell(0, 'a', 'b', i);

@@ -80,8 +80,8 @@ TEST_CASE("lesson: whoever writes one is told what its run does not bear out") {
     return flaws_with([&](Scenario& s) { s.stagings = {one}; });
   };
   using Kind = Highlight::Kind;
-  const Occurrence written{{}, {}, EventKind::deliver, "alice", {}, "Written"};
-  const Occurrence refused{{}, {}, EventKind::deliver, "alice", {}, "Rejected"};
+  const Occurrence written{{}, {}, EventKind::deliver, "alice", {}, "Written", {}};
+  const Occurrence refused{{}, {}, EventKind::deliver, "alice", {}, "Rejected", {}};
 
   // Steps that are not told.
   CHECK(
@@ -98,17 +98,18 @@ TEST_CASE("lesson: whoever writes one is told what its run does not bear out") {
         }) == Flaws{"lesson[6].when: this event does not occur in the run from 9s on, only "
                     "earlier, at 7.817397s"});
   CHECK(flaws_with([](Scenario& s) {
-          s.lesson[6].when = Occurrence{"all_answered", PropertyStatus::violated, {}, {}, {}, {}};
+          s.lesson[6].when =
+              Occurrence{"all_answered", PropertyStatus::violated, {}, {}, {}, {}, {}};
         }) ==
         Flaws{"lesson[6].when: all_answered does not reach this status in the run from 7.85s on"});
   CHECK(
       flaws_with([](Scenario& s) { s.lesson[1].at_us = s.lesson[0].at_us; }) ==
       Flaws{"lesson[0]: this step is never shown, because the next step begins at the same time"});
 
-  CHECK(flaws_with([](Scenario& s) {
-          s.lesson[1].when = Occurrence{"no_stale_write", PropertyStatus::holds, {}, {}, {}, {}};
-        }) ==
-        Flaws{"lesson[6]: an earlier step's condition no longer holds when this step begins"});
+  CHECK(
+      flaws_with([](Scenario& s) {
+        s.lesson[1].when = Occurrence{"no_stale_write", PropertyStatus::holds, {}, {}, {}, {}, {}};
+      }) == Flaws{"lesson[6]: an earlier step's condition no longer holds when this step begins"});
 
   // What they point at.
   CHECK(pointing_at({Kind::link, "alice", "storage", {}}).empty());
@@ -227,7 +228,7 @@ TEST_CASE("lesson: a step begins with an event or when a property breaks") {
   lesson[2].when = Occurrence{};
   lesson[2].when->event = EventKind::deliver;
   lesson[2].when->node = "storage";
-  lesson[3].when = Occurrence{"no_stale_write", PropertyStatus::violated, {}, {}, {}, {}};
+  lesson[3].when = Occurrence{"no_stale_write", PropertyStatus::violated, {}, {}, {}, {}, {}};
   Timeline timeline = opened(fencing().setup);
   const auto place = [&](Time at_us) {
     timeline.seek_time(at_us);
@@ -354,7 +355,7 @@ TEST_CASE("lesson: names that the protocol does not have are refused with their 
         "lesson[0].highlight[2].property: there is no property \"one_beliver\"; did you mean "
         "\"one_believer\"?");
   CHECK(error_of([](Scenario& s) {
-          s.stagings[0].when = Occurrence{"all_answerd", {}, {}, {}, {}, {}};
+          s.stagings[0].when = Occurrence{"all_answerd", {}, {}, {}, {}, {}, {}};
         }) ==
         "stagings[0].when.property: there is no property \"all_answerd\"; did you mean "
         "\"all_answered\"?");

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "core/scenario/playgrounds/live_status.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::caption_oracle {
@@ -97,6 +98,58 @@ inline bool lists_faulty_nodes(const Facts& run, Match m) {
   });
 }
 
+inline bool is_listed_in(const std::string& names, const std::string& name) {
+  return (", " + names + ", ").find(", " + name + ", ") != std::string::npos;
+}
+
+// Clients forward nothing, so a client may still reach both sides of a partition.
+inline bool is_cut_off(const Facts& run, Match m) {
+  std::size_t cut_count = 0;
+  for (NodeId a{0}; a.value < run.session.node_count(); ++a.value) {
+    for (NodeId b{0}; b.value < run.session.node_count(); ++b.value) {
+      if (!run.session.linked(a, b) || !is_listed_in(m[1], run.session.node_name(a)) ||
+          is_listed_in(m[1], run.session.node_name(b)))
+        continue;
+      if (run.session.link(a, b) == LinkState::cut)
+        ++cut_count;
+      else if (role_info(run.session, b).shape != Shape::client)
+        return false;
+    }
+  }
+  return cut_count > 1;
+}
+
+inline bool has_leader(const Facts& run, Match m) {
+  const NodeId node = run.session.find_node(m.str(1));
+  const std::vector<std::int64_t> terms = run.session.field_numbers("disk.term");
+  for (NodeId other{0}; other.value < run.session.node_count(); ++other.value) {
+    if (run.session.node_state_name(other) == "leader" &&
+        terms[static_cast<std::size_t>(other.value)] > std::stol(m[2]))
+      return false;
+  }
+  return run.session.node_state_name(node) == "leader" &&
+         terms[static_cast<std::size_t>(node.value)] == std::stol(m[2]);
+}
+
+inline bool have_equal_logs(const Facts& run, Match m) {
+  std::set<std::string> prefixes;
+  for (NodeId node{0}; node.value < run.session.node_count(); ++node.value) {
+    const Row state = run.session.node(node).state;
+    for_each_leaf(state, "", false, [&](const std::string& path, const Row& log, bool) {
+      if (path != "log") return;
+      std::string prefix;
+      for (std::size_t i = 0; i < std::stoul(m[1]); ++i) {
+        Fields fields;
+        Facts::flatten(log.children.at(i), fields);
+        for (const auto& [name, text] : fields) prefix += text + ";";
+      }
+      prefixes.insert(prefix);
+    });
+  }
+  return prefixes.size() == 1;
+}
+
+// The links that a partition cuts are not counted.
 inline bool counts_cut_links(const Facts& run, Match m) {
   std::set<std::pair<NodeId, NodeId>> cut;
   for (NodeId a{0}; a.value < run.session.node_count(); ++a.value) {
@@ -104,6 +157,9 @@ inline bool counts_cut_links(const Facts& run, Match m) {
       if (a != b && run.session.linked(a, b) && run.session.link(a, b) == LinkState::cut)
         cut.insert(std::minmax(a, b));
     }
+  }
+  for (const LinkShown& link : run.workspace.moment.links) {
+    if (run.workspace.moment.wall_across(link) != nullptr) cut.erase({link.a, link.b});
   }
   return m[1] == std::to_string(cut.size());
 }
@@ -198,6 +254,9 @@ inline const std::vector<CaptionRule>& caption_rules() {
   static const std::vector<CaptionRule> rules{
       {R"((Down|Paused|Wrong clock): ([^.]+)\.)", lists_faulty_nodes},
       {R"((\d+) links? (?:is|are) cut)", counts_cut_links},
+      {R"(A partition cuts off ([^.]+)\.)", is_cut_off},
+      {R"((\w+) leads in term (\d+))", has_leader},
+      {R"(All logs agree up to entry (\d+))", have_equal_logs},
       {R"(Unavailable for (\w+))",
        [](auto& run, Match m) {
          return run.is_waiting(m[1]) || run.last_outcome(m[1]) != Outcome::ok;
@@ -213,9 +272,12 @@ inline const std::vector<CaptionRule>& caption_rules() {
        [](auto& run, Match m) {
          return run.saw(deliver, {{"node", m[1]}}) && !is_in_doubt(run, m);
        }},
-      {R"(No violation for ([\d.]+) s\. The violation at ([\d.]+) s)",
+      {R"(No violation for ([\d.]+) s)",
        [](auto& run, Match m) {
-         return std::abs(microseconds_in(m[1]) + microseconds_in(m[2]) - run.now_us) <= seconds(1);
+         const LiveReport report = assess({run.workspace.scenario, run.session, run.trace,
+                                           run.workspace.views.shown(), run.now_us});
+         const Time violation_us = report.latest(LiveStatus::violated)->from_us;
+         return std::abs(microseconds_in(m[1]) + violation_us - run.now_us) <= seconds(1);
        }},
       {R"((\w+) read (\w+), although (\w+) had already written (\d+))", has_stale_read},
       {R"((\w+) read the latest value)",

@@ -68,7 +68,8 @@ const std::map<std::string, std::vector<std::string>> claims = {
     {"fig-timeout",
      {"shop: No orders.*shop: Order 1",
       "ada: Order 1; No answer for 4 s.*No orders.*ada: Order 1; No answer for 4 s.*shop: Order "
-      "1"}},
+      "1",
+      "(ada: Order 2; No answer for 4 s.*){2}"}},
     {"fig-reliable",
      {"Waits forever.*No orders", "Waits forever.*retry 1; Waiting for 2.8 s",
       "Waits forever.*No orders.*retry 1; Confirmed.*shop: Order 1"}},
@@ -80,22 +81,28 @@ const std::map<std::string, std::vector<std::string>> claims = {
       "Behind by 8.*shop: Version 12.*branch: Version 12; Up to date"}},
     {"fig-secure",
      {R"(mallory: \$40 to Ben \(struck through\); \$900 to Mallory.*No transfers)",
-      R"(bank: \$900 to Mallory; Paid in error)", "Paid.*With a MAC.*Rejected: wrong MAC"}},
+      R"(bank: \$900 to Mallory; Paid in error)", "Paid.*With a MAC.*Rejected: wrong MAC",
+      R"(bank: \$500 to Mallory; Paid in error.*bank: \$500 to Mallory \(struck through\); Rejected)"}},
     {"fig-topology",
      {"Cached: s1, s2; Never expires; 0 failed", "Cached: s1, s2.*3 failed.*Lists s2.*s1: Retired",
-      "3 failed calls.*Cached: s2.*0 failed calls.*s1: Retired"}},
+      "3 failed calls.*Cached: s2.*0 failed calls.*s1: Retired",
+      "([1-9] failed calls[^|]*\\| registry: Lists no server . s1: Retired . s2: Retired.*){2}"}},
     {"fig-administrator",
      {R"((Call \d \(ok\).*){3})", R"((Call \d failed.*){3}Incoming open; Outgoing blocked)",
-      R"(Outgoing blocked.*(Call \d \(ok\).*){3}Outgoing open.*Change refused)"}},
+      R"(Outgoing blocked.*(Call \d \(ok\).*){3}Outgoing open.*Change refused)",
+      "Idle timeout 1s; In force.*Idle timeout 1s .struck through.; Change refused"}},
     {"fig-transport-cost",
-     {"3 updates; 9 billed copies", "9 billed.*3 billed.*r1: Billed copy.*(Free, via r1.*){2}"}},
+     {"3 updates; 9 billed copies", "9 billed.*3 billed.*r1: Billed copy.*(Free, via r1.*){2}",
+      "r1: 2 behind.*r2: Billed copy.*r3: Billed copy.*(r[123]: 2 behind.*){3}"}},
     {"fig-homogeneous",
      {"shop: 20 EUR.*billing: 20 EUR", "shop: 21 EUR.*Misread.*Version 2",
-      "Misread.*shop: 21 EUR.*Version 1.*billing: 21 EUR.*Version 2"}},
+      "Misread.*shop: 21 EUR.*Version 1.*billing: 21 EUR.*Version 2",
+      "(shop: 22 USD[^|]*Version 2[^|]*. billing: 22 USD[^|]*Version 2.*){2}"}},
     {"fig-partition",
      {R"(s1: \$100.*s2: \$40.*ben: Wrote \$40)", R"(ada: Read \$100: stale)",
       R"(No quorum: 1 of 3.*ben: Wrote \$40; Reaches 2 of 3)",
-      R"(Read \$100: stale.*Read timed out.*No quorum: 1 of 3)"}},
+      R"(Read \$100: stale.*Read timed out.*No quorum: 1 of 3)",
+      R"(s1: \$100.*Read \$100: stale.*ada: Read \$40; Reaches 3 of 3)"}},
     {"fig-conflict",
      {R"(s1: Ada: [^;]*\| s2: Ben: [^;]*\|.*Posted.*Posted)",
       R"((Lunch at one\? \(struck through\).*Ben: I am late.*){2}Posted.*Posted)",
@@ -112,7 +119,7 @@ const std::map<std::string, std::vector<std::string>> claims = {
       R"(Order created \| payments: Charged \$50 \| shipping: Step failed)",
       R"(Rolled back.*Cancelled.*Refunded \$50)"}},
     {"fig-fencing",
-     {"ada: token 1; Holds the lock", "ben: token 2; Holds the lock.*storage: Ben's text \\|",
+     {"ada: token 1; Holds the lock", "ben: token 2; Write sent.*storage: Ben's text \\|",
       R"(Ben's text \(struck through\); Ada's stale text)", "Ben's text; Highest token 2",
       "Ada's stale text.*Ben's text; Highest token 2; Rejected: 1 < 2"}},
     {"fig-clocks",
@@ -175,6 +182,7 @@ void check_figure(const EssayFigure& described, float width, int reading_frames)
   CAPTURE(width);
   REQUIRE(claims.at(described.id).size() + 1 == moments_of(described.id).size());
   BrowserTab figure(width, width < 600 ? 660 : 600, "#" + described.id, true);
+  CHECK(Harness::named(figure.window().seen()["controls"], "suggestion.0").is_null());
   auto named = described.buttons.begin();
   for (std::size_t index = 1; index < moments_of(described.id).size(); ++index) {
     CAPTURE(index);
@@ -184,6 +192,7 @@ void check_figure(const EssayFigure& described, float width, int reading_frames)
     check_moment(figure, described.id, index);
   }
   CHECK(named == described.buttons.end());
+  CHECK_FALSE(button_labelled(figure, "Try it again").empty());
 }
 
 json verify_code(BrowserTab& figure, const std::string& code) {
@@ -251,10 +260,35 @@ TEST_CASE("essay: a reader's move cancels the rest of the story, and outdates it
 
   figure.load("#fig-homogeneous");
   for (int moment = 0; moment < 3; ++moment) press_and_wait(figure, "status.next_moment");
-  REQUIRE(figure.window().press("suggestion.1"));
+  press_and_wait(figure, "status.next_moment");
+  REQUIRE(figure.window().press("suggestion.0"));
   figure.window().frames(60, 0.1);
   CHECK(cards_of(figure).find("Misread") == std::string::npos);
   CHECK(figure.window().seen()["storyline"]["sentence"].get<std::string>().starts_with("Click"));
+}
+
+TEST_CASE("essay: a closing moment survives a reload, and does not disturb the next telling") {
+  BrowserTab figure(720, 600, "#fig-transport-cost", true);
+  for (int moment = 0; moment < 3; ++moment) press_and_wait(figure, "status.next_moment");
+  figure.reload();
+  figure.rest();
+  check_moment(figure, "fig-transport-cost", 3);
+  press_and_wait(figure, "status.next_moment");
+  for (int moment = 0; moment < 2; ++moment) press_and_wait(figure, "status.next_moment");
+  check_moment(figure, "fig-transport-cost", 2);
+  CHECK(figure.window().node("r1")["condition"] == "up");
+}
+
+TEST_CASE("essay: a wall is named as one partition, and heals as one") {
+  BrowserTab figure(720, 600, "#fig-conflict", true);
+  press_and_wait(figure, "status.next_moment");
+  REQUIRE(figure.window().press("suggestion.0"));
+  figure.window().frames(3, 0.1);
+  CHECK(figure.window().seen()["storyline"]["sentence"] == "A partition cuts off Replica 2, Ben.");
+  figure.window().app->press("link.s1,s2");
+  figure.window().frames(3);
+  REQUIRE(figure.window().press(button_labelled(figure, "Heal this partition")));
+  CHECK(standing_faults(figure.workspace().session()).cut_links == 0);
 }
 
 TEST_CASE("essay: a caption does not blame a retry for a message that the reader duplicated") {

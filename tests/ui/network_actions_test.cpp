@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/ui/harness.h"
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::network_actions_test {
 namespace {
@@ -160,6 +161,32 @@ TEST_CASE("window: a message is dropped by the button beside it") {
   window.frames(2);
   REQUIRE(window.press("action.drop"));
   CHECK(window.seen()["messages"].empty());
+}
+
+TEST_CASE("window: a click on a message shows its content with its actions") {
+  Harness window;
+  window.app->command("seek:600000");
+  window.frames(2);
+  const auto message = window.seen()["messages"].at(0);
+  window.click(message["x"], message["y"]);
+  const nlohmann::json seen = window.seen();
+  CHECK_FALSE(Harness::named(seen["controls"], "action.drop").is_null());
+  const Workspace& workspace = window.app->workspace();
+  const std::string content = label_of(workspace.session(), workspace.moment.messages.front());
+  CHECK(std::any_of(seen["outline"].begin(), seen["outline"].end(),
+                    [&](const nlohmann::json& item) { return item["label"] == content; }));
+}
+
+TEST_CASE("window: a request from a node's full menu reaches the node, also in the past") {
+  Harness window;
+  for (const char* command : {"open:2pc-blocking", "end", "seek_step:2"})
+    window.app->command(command);
+  window.frames(2);
+  for (const char* control : {"node.shop", "action.more", "menu.request.transact"})
+    REQUIRE(window.press(control));
+  const Timeline& timeline = *window.app->workspace().timeline;
+  CHECK(timeline.branches().size() == 2);
+  CHECK(timeline.journal().inputs().back().input.name == "transact");
 }
 
 TEST_CASE("window: a click on a node opens it in the inspector, Escape lets go") {

@@ -11,21 +11,11 @@
 #include <string>
 #include <vector>
 
+#include "tests/ui/brief_jobs.h"
 #include "tests/ui/browser_tab.h"
 
 namespace netsplit::ui::random_controls_test {
 namespace {
-
-// A press may start any search, so each search gets only a moment.
-class BriefJobs : public JobsAtOnce {
- public:
-  std::int64_t start(const std::string& text) override {
-    Result<JobRequest> request = parse_job(text);
-    if (!request) return JobsAtOnce::start(text);  // the job is about a history
-    request.value().time_ms_max = 100;
-    return JobsAtOnce::start(write_job(request.value()));
-  }
-};
 
 // Prefers the controls that it has pressed least often, so that a short walk reaches rare ones.
 class Walker {

@@ -197,6 +197,101 @@ TEST_CASE("story: a split vote after a healed partition does not count as a lost
   CHECK(story_of(window)["goals"][3]["met"] == false);
 }
 
+TEST_CASE("story: a pre-vote that fails is no election, and one that succeeds leads to one") {
+  Harness window(1366, 768);
+  open(window, "play-raft");
+  window.app->command("parameter:pre_vote=true");
+  play_for(window, 1);
+  const std::string leader = story_of(window)["sentence"].get<std::string>().substr(0, 2);
+  window.app->command("isolate", leader == "s3" ? "s4" : "s3");
+  play_for(window, 20);
+  CHECK(met_count(window) == 0);
+  window.app->command("crash_node", leader);
+  CHECK(within(window, 20, [](const json& story) { return story["goals"][0]["met"] == true; }));
+}
+
+TEST_CASE("story: Raft's status names the leader, and its cards show the same log entries") {
+  Harness window(1366, 768);
+  open(window, "play-raft");
+  const auto indexes_of = [&](std::string_view name) {
+    const Workspace& workspace = window.app->workspace();
+    std::string indexes;
+    for (const viz::Cell& item :
+         workspace.views.card_of(workspace.session().find_node(name))->items) {
+      if (item.kind == viz::Cell::Kind::entry) indexes += item.text + ",";
+    }
+    return indexes;
+  };
+  const std::string sentence = story_of(window)["sentence"];
+  CHECK(sentence.substr(2).starts_with(" leads in term 1. All logs agree up to entry "));
+  const std::string leader = sentence.substr(0, 2);
+  const std::string follower = leader == "s3" ? "s4" : "s3";
+  window.app->command("crash_node", follower);
+  play_for(window, 4);
+  const std::string behind = indexes_of(follower);
+  CHECK(behind.ends_with(",,"));
+  CHECK(indexes_of(leader).starts_with(behind.substr(0, behind.find(",,"))));
+  window.app->command("crash_node", leader);
+  window.frames(3);
+  CHECK(story_of(window)["sentence"].get<std::string>().ends_with("There is no leader."));
+}
+
+TEST_CASE("story: a client whose write has left no longer just holds the lock") {
+  Harness window(1366, 768);
+  open(window, "play-fencing");
+  const Workspace& workspace = window.app->workspace();
+  const NodeId alice = workspace.session().find_node("alice");
+  for (int frame = 0; workspace.session().node_state_name(alice) != "writing"; ++frame) {
+    REQUIRE(frame < 600);
+    window.frames(1, 0.1);
+  }
+  window.app->command("pause_node:alice");
+  CHECK(card_text(*workspace.views.card_of(alice), 0).find("Write sent") != std::string::npos);
+  CHECK(within(window, 15, [](const json& story) {
+    return story["note"].get<std::string>().find("before it sends its write") != std::string::npos;
+  }));
+}
+
+TEST_CASE("story: a caption names no time of the run beside wall clocks, or in a figure") {
+  Harness window(1366, 768);
+  break_with_first_suggestion(window, "play-clocks");
+  CHECK(story_of(window)["headline"] == "Received before it was sent");
+  break_with_first_suggestion(window, "play-fencing");
+  const std::string timed = story_of(window)["headline"];
+  CHECK(timed.ends_with(" s"));
+  window.app->command("embed:figure");
+  window.frames(3);
+  CHECK(story_of(window)["headline"] == timed.substr(0, timed.rfind(" at ")));
+}
+
+TEST_CASE("story: playback waits while a node's actions are open") {
+  Harness window(1366, 768);
+  open(window, "play-raft");
+  press(window, "node.s1");
+  const json time = window.seen()["time_us"];
+  play_for(window, 2);
+  CHECK(window.seen()["time_us"] == time);
+  window.key(ImGuiKey_Escape);
+  play_for(window, 1);
+  CHECK(window.seen()["time_us"] > time);
+}
+
+TEST_CASE("story: the label of a switch flips it") {
+  Harness window(1366, 768);
+  open(window, "play-raft");
+  const json before = window.seen()["parameters"];
+  press(window, "parameter.pre_vote");
+  CHECK(window.seen()["parameters"] != before);
+  press(window, "set.pre_vote");
+  CHECK(window.seen()["parameters"] == before);
+}
+
+TEST_CASE("story: a touch screen is not asked for a click") {
+  Harness window(1024, 768, false, false, {}, true);
+  open(window, "play-fencing");
+  CHECK(story_of(window)["sentence"].get<std::string>().starts_with("Tap a node"));
+}
+
 TEST_CASE("story: trouble in the skipped start-up meets no goal") {
   Harness window(1366, 768);
   open(window, "play-gossip");

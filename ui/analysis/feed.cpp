@@ -214,7 +214,10 @@ void Feed::take_change(const Session& session, const StateChange& change) {
   const Phrase sentence =
       phrase("{} goes from {} to {}",
              {session.node_name(change.node), supplied(before), supplied(change.state)});
-  items_.push_back({{FeedKind::state, change.step, change.at_us, sentence}, no_event, change.node, change.state});
+  items_.push_back({{FeedKind::state, change.step, change.at_us, sentence},
+                    no_event,
+                    change.node,
+                    change.state});
 }
 
 bool Feed::is_routine(const Session& session, NodeId node, const std::string& state) const {

@@ -55,8 +55,8 @@ class Feed {
  private:
   struct Item {
     FeedEntry entry;
-    EventIndex event = no_event;             // its sentence is written when it is first shown
-    NodeId node = nobody;    // that has entered `state`, if the item is about that
+    EventIndex event = no_event;  // its sentence is written when it is first shown
+    NodeId node = nobody;         // that has entered `state`, if the item is about that
     std::string state = {};
   };
   struct Client {

@@ -349,7 +349,8 @@ void step_row(Editing& edit, std::size_t at, const Steps& lesson) {
   if (button(controls, field_of_step(at, "open"), body,
              {.label = title, .plain = !open, .on = open, .left = true})) {
     edit.state.step = open ? none_open : at;
-    if (!open) go_to_step(edit.workspace, at);
+    Workspace& workspace = edit.workspace;
+    if (!open) workspace.after_drawing([&workspace, at] { go_to_step(workspace, at); });
   }
   float x = r.right() - 3 * side;
   for (const bool up : {true, false}) {

@@ -40,7 +40,8 @@ Status play_to_outcome(App& app) {
   if (workspace.has_storyline()) {
     const std::vector<StoryMoment>& moments = workspace.scenario.playground->storyline->moments;
     const std::size_t outcome = moments.size() - (moments.back().then.empty() ? 1 : 2);
-    while (playground != nullptr && playground->storyline().next(workspace).value_or(SIZE_MAX) <= outcome) {
+    while (playground != nullptr &&
+           playground->storyline().next(workspace).value_or(SIZE_MAX) <= outcome) {
       workspace.command("next_move", {});
       workspace.finish_seek();
     }

@@ -244,7 +244,6 @@ void details(Playback& playback, ClientsState& state, Column& column) {
     const Rect r = column.take(px(20));
     return text_link(playback.controls, name, r.x + px(18), r.y + px(14), Type::caption, text);
   };
-  // Whoever goes elsewhere leaves this session behind.
   if (event_line("operation.asked", t("invoked at {}", {clock_text(record.invoked_us)})))
     return playback.seek_event(record.invoked_event);
   // Nobody has answered what the client gave up, or what its crash left open.

@@ -212,7 +212,7 @@ void step_panel(Workspace& workspace, Column& column, std::size_t index) {
   if (asks && (now || (done && state.picked.count(index) != 0)))
     question(workspace, column, index, now);
   if (now && step.wait) task_card(workspace, column, step);
-  if (touch.pressed) go_to_step(workspace, index);
+  if (touch.pressed) workspace.after_drawing([&workspace, index] { go_to_step(workspace, index); });
 }
 
 // An experiment without a lesson can get one.
@@ -235,7 +235,7 @@ void stepped_aside(Workspace& workspace, Column& column) {
   const ButtonLook look{.icon = Icon::undo, .label = t("Back to the original")};
   const Rect row = column.take(row_height(workspace));
   if (button(workspace.controls, "lesson.back", {row.x, row.y, button_width(look), row.h}, look))
-    back_to_lesson(workspace);
+    workspace.after_drawing([&workspace] { back_to_lesson(workspace); });
   column.skip(8);
 }
 
@@ -254,7 +254,7 @@ void stagings_panel(Workspace& workspace, Column& column) {
                           .type = Type::caption};
     const Rect r = column.take(button_height(look, column.width(), row_height(workspace)));
     if (button(workspace.controls, "staging." + std::to_string(i), r, look))
-      return stage(workspace, i);
+      workspace.after_drawing([&workspace, i] { stage(workspace, i); });
     column.skip(6);
   }
 }
@@ -313,7 +313,7 @@ void lesson_panel(Workspace& workspace, Column& column) {
     if (begun &&
         text_link(workspace.controls, "lesson.restart", column.x() + column.width() - w - pages,
                   baseline, Type::caption, t("Start again")))
-      restart_lesson(workspace);
+      workspace.after_drawing([&workspace] { restart_lesson(workspace); });
     const bool guided = !scenario.lesson.empty();  // the heading then leads to the lesson view
     if (guided && text_link(workspace.controls, "learn", column.x(), baseline, Type::caption_strong,
                             t("Lesson view")))

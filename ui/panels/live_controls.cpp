@@ -89,7 +89,7 @@ void suggestion_rows(RunDocument& document, Column& column, bool is_first_loud) 
     // After a move of the user's, the first suggestion may no longer be possible.
     const bool is_loud = is_first_loud && i == 0 && latest_user_input(document) == nullptr;
     if (suggestion_button(document, document.controls, i, row, is_loud))
-      take_suggestion(document, i);
+      document.after_drawing([&document, i] { take_suggestion(document, i); });
     column.skip(5);
   }
 }

@@ -51,7 +51,8 @@ std::int64_t knob_row(RunDocument& document, const Knob& knob, const ParameterIn
   const std::string name = "set." + knob.name;
   if (is_on_off(info, values)) {
     const float width = std::max(switch_width(), px(document.controls.touch ? 44 : 0));
-    const bool is_label_pressed = knob_label(document, knob, info, {row.x, row.y, row.w - width, row.h});
+    const bool is_label_pressed =
+        knob_label(document, knob, info, {row.x, row.y, row.w - width, row.h});
     const bool pressed = switch_control(document.controls, name,
                                         {row.right() - width, row.y, width, row.h}, position == 1);
     return pressed || is_label_pressed ? values[(position + 1) % values.size()] : current;

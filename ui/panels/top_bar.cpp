@@ -43,7 +43,7 @@ class TopBarDrawing {
     location(bar);
     if (lab_rect.w > 0 && button(workspace_.controls, "guide.lab", lab_rect, lab)) open_lab();
     if (share_rect.w > 0 && button(workspace_.controls, "share", share_rect, share))
-      workspace_.open_share_dialog();
+      workspace_.after_drawing([&workspace = workspace_] { workspace.open_share_dialog(); });
     if (menu_rect.w > 0) take(main_menu(workspace_, menu_rect));
     return command_;
   }
@@ -77,7 +77,7 @@ class TopBarDrawing {
     if (!has_buttons) return {};
     if (button(workspace_.controls, "figure.restart", restart_rect, restart) &&
         workspace_.host.restart_figure)
-      workspace_.host.restart_figure();
+      workspace_.after_drawing(workspace_.host.restart_figure);
     if (button(workspace_.controls, "full", full_rect, full)) workspace_.open_full_size();
     return {};
   }

@@ -221,17 +221,16 @@ const Command analysis_commands[] = {
 const Command network_commands[] = {
     tool_command("select", ImGuiKey_V, Icon::pointer, translatable("Select"),
                  translatable("Select a node, a link or a message")),
-    tool_command(
-        "cut", ImGuiKey_C, Icon::scissors, translatable("Cut"),
-        translatable(
-            "Select a link to cut or heal it, or drag across several links")),
+    tool_command("cut", ImGuiKey_C, Icon::scissors, translatable("Cut"),
+                 translatable("Select a link to cut or heal it, or drag across several links")),
     tool_command(
         "partition", ImGuiKey_L, Icon::lasso, translatable("Partition"),
         translatable(
             "Draw a line between nodes, or a loop around some. Select a partition to heal it")),
     tool_command(
         "pause", ImGuiKey_P, Icon::pause_bars, translatable("Pause"),
-        translatable("Pause a node, as a long garbage collection would. Select it again to resume it")),
+        translatable(
+            "Pause a node, as a long garbage collection would. Select it again to resume it")),
     tool_command(
         "crash", ImGuiKey_X, Icon::cross, translatable("Crash"),
         translatable(

@@ -67,7 +67,7 @@ bool OpenRun::is_recording() const { return netsplit::is_recording(scenario.setu
 Time OpenRun::end_us() const {
   const Session& head = timeline->head();
   const Time until_us = head.setup().until_us;
-  if (head.ending() == Ending::end_of_time) return until_us;
+  if (head.ending() == Ending::end_of_time || timeline->is_full()) return until_us;
   Time end_us = head.now_us();
   if (head.ending() == Ending::too_many_steps) return end_us;
   for (const LessonStep& told : scenario.lesson) end_us = std::max(end_us, told.at_us);
@@ -81,7 +81,7 @@ bool OpenRun::is_unplayed() const {
 }
 
 bool OpenRun::over() const {
-  if (is_live() && session().ending() == Ending::running) return false;
+  if (is_live() && !timeline->is_full() && session().ending() == Ending::running) return false;
   return session().next_due_us() == never_us && timeline->cursor_us() >= end_us();
 }
 

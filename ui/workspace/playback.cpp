@@ -129,7 +129,8 @@ void Playback::start_seek(PendingSeek goal) {
                                                : goal.to_us < horizon->at_us)) {
     goal.to_step = -1;
     goal.to_us = horizon->at_us;
-    say_toast(phrase("The run before {} was discarded to save memory.", {clock_text(goal.to_us, 0)}));
+    say_toast(
+        phrase("The run before {} was discarded to save memory.", {clock_text(goal.to_us, 0)}));
   }
   pending_seek = std::move(goal);
   continue_seek();

@@ -43,7 +43,8 @@ ShareLink Screen::link(const Workspace& workspace) const {
   link.cursor_us = timeline.cursor_us();
   const bool is_at_step = timeline.cursor_us() == workspace.session().now_us();
   link.cursor_step = is_at_step ? static_cast<std::int64_t>(timeline.cursor_step()) : -1;
-  if (workspace.is_live() && !workspace.has_storyline() && timeline.head().now_us() > link.cursor_us)
+  if (workspace.is_live() && !workspace.has_storyline() &&
+      timeline.head().now_us() > link.cursor_us)
     link.view["played"] = std::to_string(timeline.head().now_us());
   describe_selection(workspace, link.view);
   return link;

@@ -45,7 +45,8 @@ void add_cards(const View<P>& world, viz::Views& views) {
       if (entry.serving) listed.emplace_back(world.name(server));
     }
     viz::CardWriter card(views, id, 1);
-    if (!listed.empty()) card.item(phrase("Lists {}", {joined(listed, ", ")}));
+    if (listed.empty()) return card.note(phrase("Lists no server"));
+    card.item(phrase("Lists {}", {joined(listed, ", ")}));
   });
   world.template for_each<Instance>([&](NodeId id, const Instance& server) {
     viz::CardWriter card(views, id, 1);

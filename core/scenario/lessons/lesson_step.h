@@ -21,8 +21,8 @@ struct Occurrence {
   PropertyStatus standing = PropertyStatus::violated;
   EventKind event{};
   std::string node;
-  std::string peer;   // of messages and links, the other end
-  std::string label;  // as the trace names it: "Granted", "lease_over", "ok", "cut"
+  std::string peer;        // of messages and links, the other end
+  std::string label;       // as the trace names it: "Granted", "lease_over", "ok", "cut"
   std::string unless_set;  // a field of the message, timer or request that must not be true
   friend bool operator==(const Occurrence&, const Occurrence&) = default;
 };

@@ -97,6 +97,8 @@ Time TrialCase::decisive_us() const {
 Result<Timeline> open_timeline(const Scenario& scenario) {
   TimelineLimits limits;
   if (scenario.playground) limits.open_end = OpenEnd::always;
+  // The trial of a remedy simulates further runs of the same length.
+  if (remedy_of(scenario) != nullptr) limits.live_growth_bytes_max /= 3;
   return Timeline::open(scenario.setup, make_session, limits);
 }
 

@@ -116,8 +116,8 @@ class Canvas : private NetworkDrawing {
   bool hovered_ = false;
   std::vector<ImVec2> lasso_;
 
-  Menu asked_ = Menu::none;  // to be opened in this frame
-  Menu shown_ = Menu::none;  // the one that was opened last
+  Menu asked_ = Menu::none;     // to be opened in this frame
+  Menu shown_ = Menu::none;     // the one that was opened last
   bool was_menu_open_ = false;  // playback waits meanwhile
   ImVec2 anchor_;
   ImVec2 pivot_;

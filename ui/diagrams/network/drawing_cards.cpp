@@ -106,7 +106,8 @@ void NetworkDrawing::draw_walls(const Scene& scene) {
         const Route route = route_between(scene, link.a, link.b);
         const float first = line->distance_to(route.at(0));
         const float last = line->distance_to(route.at(1));
-        if (first * last < 0 && scene.moment.wall_across(link) != nullptr) scissors_[i] = first / (first - last);
+        if (first * last < 0 && scene.moment.wall_across(link) != nullptr)
+          scissors_[i] = first / (first - last);
       }
       continue;
     }

@@ -187,7 +187,9 @@ std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
                                   : std::string();
   const auto write_content = [&](Surface surface, const Rect& room) {
     if (content.empty()) return 0.f;
-    return draw::paragraph(surface, room.x, room.y, room.w, Type::mono_small, palette().text, content) + px(6);
+    return draw::paragraph(surface, room.x, room.y, room.w, Type::mono_small, palette().text,
+                           content) +
+           px(6);
   };
   const float content_height = write_content(nullptr, {0, 0, size_of_buttons(rects).x, 0});
   for (Rect& rect : rects) rect.y += content_height;
@@ -195,7 +197,8 @@ std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
   const auto placed = [&](const std::vector<Rect>& layout) {
     return place(scene, network, size_of_buttons(layout), radius + px(24), inside);
   };
-  if (!offset_ && content.empty()) {  // a crowded network may have room only for a column of buttons
+  if (!offset_ &&
+      content.empty()) {  // a crowded network may have room only for a column of buttons
     const float row_depth = depth_in_nodes(scene, placed(rects));
     offset_.reset();
     const Rect column = placed(stacked_buttons(rects));

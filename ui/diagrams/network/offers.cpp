@@ -58,7 +58,8 @@ std::vector<Input> faults_of_node(const Session& session, NodeId node,
   return inputs;
 }
 
-std::vector<Input> faults_of_link(const Scene& scene, const LinkShown& link, std::span<const Action> allowed) {
+std::vector<Input> faults_of_link(const Scene& scene, const LinkShown& link,
+                                  std::span<const Action> allowed) {
   if (const Island* island = scene.moment.wall_across(link))
     return {Wall{.inside = island->nodes, .heals = true}.input(scene.session())};
   std::vector<Input> inputs;

@@ -236,7 +236,8 @@ void SpaceTime::rename_field(RunDocument& document, const Rect& area, const std:
   std::string entered;
   if (text_field(document.controls, name_field_, "branch.new_name", area, name, entered,
                  Type::body))
-    document.after_drawing([&document, id = renaming_, entered] { document.name_branch(id, entered); });
+    document.after_drawing(
+        [&document, id = renaming_, entered] { document.name_branch(id, entered); });
   if (was_active && name_field_.active.empty()) renaming_ = -1;
 }
 

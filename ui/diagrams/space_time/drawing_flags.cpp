@@ -232,7 +232,8 @@ void SpaceTimeDrawing::draw_empty(const Scene& scene) {
                               : (scripted ? t("Nothing has happened yet. Orange marks are "
                                               "scheduled faults and requests. Press Space to play.")
                                           : t("Nothing has happened yet. Press Space to play."));
-  if (scene.manual()) text = t("Nothing has happened yet. Select a message or timer beside a node.");
+  if (scene.manual())
+    text = t("Nothing has happened yet. Select a message or timer beside a node.");
   // Playing would show nothing.
   const bool asleep = !scripted && head.next_due_us() == never_us;
   if (asleep) text = t("Select a client, then send it a request.");

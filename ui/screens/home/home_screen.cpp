@@ -79,7 +79,8 @@ void HomeScreen::further_offers(Workspace& workspace, Column& column) {
   const std::vector<SavedDesign> designs = workspace.host.designs();
   if (!designs.empty() &&
       offer("start.draft", Icon::code, t("Your design: {}", {designs.front().name})))
-    workspace.host.open_design(designs.front().id);
+    workspace.after_drawing(
+        [&workspace, id = designs.front().id] { workspace.host.open_design(id); });
 }
 
 // The sections of the catalogue and the manual, as many as there is room for.

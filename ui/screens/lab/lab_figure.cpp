@@ -167,7 +167,7 @@ std::string draw_figure_transport(Workspace& workspace, Rect row) {
     const ButtonLook look{.label = t("Show the counterexample"), .loud = true};
     const Rect place{row.x, row.y, button_width(look), row.h};
     if (button(workspace.controls, "figure.finding", place, look)) {
-      open_finding(workspace, *finding);
+      workspace.after_drawing([&workspace, finding] { open_finding(workspace, *finding); });
       workspace.play(true);
     }
     return command;

@@ -60,7 +60,8 @@ void seed_field(Workspace& workspace, Inputs& fields, const Rect& r) {
   tip(t("The seed determines all random latencies, message losses and choices"));
   if (!is_entered) return;
   const Result<std::uint64_t> seed = read_seed(entered);
-  if (seed) return workspace.after_drawing([&workspace, seed] { workspace.set_seed(seed.value()); });
+  if (seed)
+    return workspace.after_drawing([&workspace, seed] { workspace.set_seed(seed.value()); });
   workspace.say_toast(seed.error_phrase(), Tone::bad);
   if (fields.by_enter) fields.asked = "seed";
 }

@@ -107,11 +107,13 @@ std::string page_keys(Scene& scene, const Controls& controls, const NextAction& 
 static Rect draw_discarded_past(Controls& controls, const Rect& track, Time until_us) {
   const Surface surface = ImGui::GetWindowDrawList();
   const std::string_view label = t("Discarded");
-  const Rect stub{track.x, track.y, std::min(draw::text_width(Type::small, label) + px(2), track.w / 2), track.h};
+  const Rect stub{track.x, track.y,
+                  std::min(draw::text_width(Type::small, label) + px(2), track.w / 2), track.h};
   const float y = track.center().y;
   draw::dashed(surface, {stub.x, y}, {stub.right(), y}, palette().muted, px(1.5f), px(2), px(3));
   draw::text_in(surface, {stub.x, y - px(15), stub.w, px(13)}, Type::small, palette().muted, label);
-  controls.add_text(OutlineRole::text, t("The run before {} was discarded to save memory.", {clock_text(until_us, 0)}));
+  controls.add_text(OutlineRole::text, t("The run before {} was discarded to save memory.",
+                                         {clock_text(until_us, 0)}));
   return Rect::between({stub.right() + px(8), track.y}, track.max());
 }
 

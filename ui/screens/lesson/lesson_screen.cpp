@@ -15,7 +15,7 @@
 namespace netsplit::ui {
 namespace {
 
-void draw_time_line(const Scene& scene, LessonGuide& guide, Controls& controls, const Rect& rect) {
+void draw_time_line(Scene& scene, LessonGuide& guide, Controls& controls, const Rect& rect) {
   begin_region("lesson time line", rect, palette().ground);
   const PageTransition& transition = scene.stage.transition;
   const bool can_replay = transition.from_us < transition.to_us;
@@ -24,11 +24,11 @@ void draw_time_line(const Scene& scene, LessonGuide& guide, Controls& controls, 
               .tip = t("Play this step again"),
               .plain = true,
               .enabled = can_replay}))
-    guide.replay();
+    scene.after_drawing([&guide] { guide.replay(); });
   const Rect track = Rect::between({rect.x + rect.h + px(21), rect.y}, rect.max());
   if (const auto time_us =
           draw_time_track(scene, controls, track, transition.to_us, lesson_length_us(scene)))
-    guide.rewind(*time_us);
+    scene.after_drawing([&guide, time_us] { guide.rewind(*time_us); });
   end_region();
 }
 

@@ -222,7 +222,8 @@ std::optional<Status> PlaygroundScreen::storyline_command(Workspace& workspace,
     return storyline_.play_to(workspace, static_cast<std::size_t>(compared - moments.begin()));
   }
   if (name != "next_move" || !argument.empty()) return std::nullopt;
-  if (!storyline_.is_followed(workspace) || (is_between_moments(workspace) && workspace.is_playing()))
+  if (!storyline_.is_followed(workspace) ||
+      (is_between_moments(workspace) && workspace.is_playing()))
     return storyline_.jump_to(workspace, storyline_.index());
   return storyline_.play_to(workspace, storyline_.next(workspace).value_or(0));
 }
@@ -285,7 +286,8 @@ bool PlaygroundScreen::restore(Workspace& workspace, LinkView& view) {
   if (workspace.has_storyline()) storyline_.restore(workspace, view);
   if (workspace.is_playing()) return true;
   if (story_.comparison.is_busy()) return false;
-  if (workspace.is_figure && !exercise_ && workspace.selected_event == no_event)
+  const bool is_told = workspace.has_storyline() && storyline_.is_followed(workspace);
+  if (workspace.is_figure && !exercise_ && !is_told && workspace.selected_event == no_event)
     rewind_before_authors_faults(workspace);
   return true;
 }

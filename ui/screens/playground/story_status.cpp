@@ -72,8 +72,8 @@ std::optional<StoryStatus> trial_status(const Scene& scene, const Story& story) 
                      price_text(trial)};
   if (!trial.defence || trial.defence->at_us > scene.timeline->cursor_us()) return status;
   if (!trial.sentence.empty()) status.sentence = translated(trial.sentence);
-  status.flag = {trial.defence->node, label_with_time(scene, trial.defence->label, trial.defence->at_us),
-                 status.tone};
+  status.flag = {trial.defence->node,
+                 label_with_time(scene, trial.defence->label, trial.defence->at_us), status.tone};
   return status;
 }
 
@@ -217,7 +217,8 @@ bool has_wall_clocks(const Scene& scene) {
 NetworkDrawing::Flag flag_of(const Scene& scene, const Incident& incident) {
   if (incident.kind != LiveStatus::violated) {
     const std::string since = t("Blocked since {}", {clock_text(incident.from_us, 1)});
-    return {incident.node, names_times(scene) ? since : std::string(t("Blocked")), viz::Status::warning};
+    return {incident.node, names_times(scene) ? since : std::string(t("Blocked")),
+            viz::Status::warning};
   }
   const Phrase label = incident.label.empty() ? phrase("Failure") : incident.label;
   return {incident.node, label_with_time(scene, label, incident.from_us), viz::Status::bad};

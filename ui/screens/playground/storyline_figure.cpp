@@ -62,7 +62,8 @@ std::vector<StagedRun> storyline_runs(Workspace& workspace, const StorylinePlaye
   if (player.is_followed(workspace)) return runs;
   for (StagedRun& staged : runs) {
     const std::optional<Incident> trouble = present_trouble(*staged.run);
-    if (trouble && trouble->kind != LiveStatus::unavailable) staged.flag = flag_of(workspace, *trouble);
+    if (trouble && trouble->kind != LiveStatus::unavailable)
+      staged.flag = flag_of(workspace, *trouble);
   }
   return runs;
 }

@@ -119,7 +119,8 @@ Status StorylinePlayer::play_to(Workspace& workspace, std::size_t index) {
   const bool starts_again = target.at_us <= workspace.timeline->cursor_us() ||
                             target.is_compared != moment(workspace).is_compared ||
                             !is_followed(workspace);
-  const Time from_us = starts_again ? moments_of(workspace).front().at_us : workspace.timeline->cursor_us();
+  const Time from_us =
+      starts_again ? moments_of(workspace).front().at_us : workspace.timeline->cursor_us();
   if (Status returned = return_to_storyline(workspace, index); !returned) return returned;
   workspace.seek_time(from_us);
   workspace.live.stop_us = target.at_us;
