@@ -127,6 +127,18 @@ missing() {
 
 has_service() { [[ -e /etc/init.d/$1 ]]; }
 
+# Runs an apt-get command, and repeats it while another program holds a lock of apt or dpkg, as the automatic updates do
+# after a boot. The option DPkg::Lock::Timeout would wait only for dpkg's lock, and not for that of the package lists.
+run_apt() {
+  local waits=0
+  until "$@" 2>&1 | tee "$(log apt)" |
+    awk '/^(Get:|Unpacking |Setting up )/ && ++n % 20 == 0 { printf "."; fflush() } END { if (n >= 20) print "" }'; do
+    [[ $(<"$(log apt)") =~ Could\ not\ get\ lock\ (/[-/[:alnum:]]+) ]] || return 1
+    ((waits++ > 0)) || say "Waiting for another program to release ${BASH_REMATCH[1]}; press Ctrl-C to stop"
+    sleep 3
+  done
+}
+
 # Debian starts a server when its package is installed, and at every boot. The tests start their own servers, so a service
 # that this installation adds is stopped and disabled. A service that the machine already had is left alone.
 install_with_apt() {
@@ -136,9 +148,10 @@ install_with_apt() {
     has_command sudo || die "these packages are missing. As root, run: apt-get install $*"
     as_root=(sudo env)
   fi
-  "${as_root[@]}" apt-get -qq update || die "apt-get could not be run. As root, run: apt-get install $*"
-  "${as_root[@]}" DEBIAN_FRONTEND=noninteractive apt-get -q -y -o Dpkg::Use-Pty=0 install --no-install-recommends "$@" 2>&1 |
-    tee "$(log apt)" | awk '/^(Get:|Unpacking |Setting up )/ && ++n % 20 == 0 { printf "."; fflush() } END { print "" }' || status=$?
+  as_root+=(LC_ALL=C)  # run_apt reads the messages
+  run_apt "${as_root[@]}" apt-get -qq update || die "apt-get could not be run: see $(log apt). As root, run: apt-get install $*"
+  run_apt "${as_root[@]}" DEBIAN_FRONTEND=noninteractive apt-get -q -y -o Dpkg::Use-Pty=0 install --no-install-recommends "$@" ||
+    status=$?
   for name in $absent_services; do
     has_service "$name" || continue
     { "${as_root[@]}" service "$name" stop && "${as_root[@]}" update-rc.d "$name" disable; } >>"$(log apt)" 2>&1 ||

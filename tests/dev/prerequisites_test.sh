@@ -72,6 +72,21 @@ for name in redis-server etcd; do
 done
 if grep -q postgresql "$work/calls"; then fail "an existing service is left alone"; fi
 
+# Another program holds first the lock of the package lists, and then that of dpkg, each for two attempts.
+machine Linux 0 && with_apt && records sleep
+records apt-get "case \$($(command -v grep) -c '' <'$work/calls') in
+  1 | 3) echo 'E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)' >&2; exit 100 ;;
+  6 | 8) echo 'E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 7 (dpkg)' >&2; exit 100 ;;
+esac"
+needs 0 build
+prints 'Waiting for another program to release /var/lib/apt/lists/lock;'
+prints 'Waiting for another program to release /var/lib/dpkg/lock-frontend;'
+[ "$(grep -c Waiting "$work/out") $(grep -c ^sleep "$work/calls")" = "2 4" ] || fail "each wait is announced once"
+
+machine Linux 0 && with_apt && records sleep && records apt-get 'echo "E: Unable to locate package" >&2; exit 100'
+needs 1 build
+if grep -q ^sleep "$work/calls"; then fail "another error of apt-get is not waited for"; fi
+
 machine Linux 0 && with_apt && stand_in cmake 'echo cmake version 3.22.1'
 needs 1 build
 prints 'CMake 3.25 or newer is needed, and this system has 3.22'
