@@ -22,7 +22,7 @@ Status CheckpointFile::open(bool resume, bool& begun) {
   std::error_code fault;
   if (platform::is_folder(path_)) return Error{where() + ": this is a folder; expected a file"};
   // A folder that is not there is found now, not after an hour.
-  Result<platform::File> lock = lock_resumable_file(where(), path_, resume);
+  Result<platform::File> lock = lock_resumable_file("--save", path_, resume);
   if (!lock) return lock.failure();
   lock_ = std::move(lock).value();
   begun = std::filesystem::file_size(path_, fault) > 0 && !fault;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cli/loader.h"
+#include "cli/protected_files.h"
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
@@ -52,6 +53,7 @@ int refuse(std::string_view sentence) {
 }
 
 Result<std::string> read_input(const std::string& path, std::size_t bytes_max) {
+  protect_input(path);
   return path == "-" ? platform::read_stream(path, stdin, bytes_max)
                      : platform::read_file(path, bytes_max);
 }

@@ -54,6 +54,7 @@ Result<Source> open_source_unverified(const std::string& what,
 std::string link_mismatch(const ShareLink& link);
 
 // Reads a file, or standard input for "-". A parser refuses a scenario that exceeds the default.
+// No output of the command can replace the file from then on.
 Result<std::string> read_input(const std::string& path, std::size_t bytes_max = 4 << 20);
 
 // Parse an option's text into `value`, which keeps its default if the text is empty.

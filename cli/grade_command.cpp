@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
-#include <filesystem>
 #include <map>
 #include <optional>
 
@@ -227,28 +226,12 @@ Result<std::vector<Submission>> all_submissions(const std::vector<std::string>& 
   return all;
 }
 
-Status check_outputs(const GradeOptions& options) {
-  if (!options.csv.empty() && options.csv == options.junit)
-    return Error{"--csv and --junit name the same file"};
-  std::vector<std::string> inputs = options.submissions;
-  inputs.push_back(options.challenge);
-  for (const std::string& output : {options.csv, options.junit}) {
-    for (const std::string& input : inputs) {
-      std::error_code ignored;
-      if (std::filesystem::equivalent(input, output, ignored))
-        return Error{output + ": this file is an input; write the grades to another file"};
-    }
-  }
-  return Done{};
-}
-
 int grade_command(const GradeOptions& options) {
   const Result<Scenario> reference = open_challenge(options.challenge);
   if (!reference) return refuse(reference.error());
   const Result<std::vector<Submission>> submissions =
       all_submissions(options.submissions, reference.value());
   if (!submissions) return refuse(submissions.error());
-  if (const Status distinct = check_outputs(options); !distinct) return refuse(distinct.error());
   if (reference.value().challenge->kind == ChallengeKind::break_it &&
       challenge::replay(reference.value(), reference.value().setup).finding)
     return refuse("the challenge's own run reaches the goal, so every submission would pass");
@@ -257,6 +240,8 @@ int grade_command(const GradeOptions& options) {
        {csv.open("--csv", options.csv), junit.open("--junit", options.junit)}) {
     if (!status) return refuse(status.error());
   }
+  if (options.csv == "-" && options.junit == "-")
+    return refuse("only one of --csv - and --junit - can use standard output");
   announce_code_from_link();  // a submitted file deserves no more trust than a link
   CachingGrader grader(reference.value(), options.time.value_or(std::chrono::seconds(60)));
   std::vector<Graded> all;

@@ -8,6 +8,7 @@
 #include "cli/line_wrap.h"
 #include "cli/memory.h"
 #include "cli/output_file.h"
+#include "cli/protected_files.h"
 #include "core/base/names.h"
 #include "core/base/platform/files.h"
 #include "core/library/library.h"
@@ -71,18 +72,21 @@ Result<JudgedHistory> judge_run(const Scenario& scenario, const JudgeQuestion& q
   return judged;
 }
 
-Result<JudgedHistory> judge_saved(std::string text, const std::string& path,
-                                  JudgeQuestion question) {
+Result<JudgedHistory> judge_saved(std::string text, const std::string& path, JudgeQuestion question,
+                                  const std::string& picture) {
+  // The check can take long, so this does not wait until the picture is written.
+  if (const Status claimed = claim_output("--picture", picture); !claimed) return claimed.failure();
   if (question.initial.empty() && is_history_of_maelstrom(path)) question.starts_empty = true;
   return judge_file(std::move(text), path, question);
 }
 
-Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& question) {
+Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& question,
+                                const std::string& picture) {
   if (find_scenario(what) == nullptr && (what == "-" || platform::exists(what))) {
     if (platform::is_folder(what)) {
       Result<HistoryFile> file = history_in_folder(what, history_bytes_max);
       if (!file) return file.failure();
-      return judge_saved(std::move(file.value().text), file.value().name, question);
+      return judge_saved(std::move(file.value().text), file.value().name, question, picture);
     }
     Result<std::string> text = read_input(what, history_bytes_max);
     if (!text) return text.failure();
@@ -90,7 +94,7 @@ Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& qu
     if (text.value().size() > history_bytes_max)
       return Error{where + ": the history exceeds the limit of 256 MiB"};
     if (!looks_like_scenario(text.value()))
-      return judge_saved(std::move(text).value(), where, question);
+      return judge_saved(std::move(text).value(), where, question, picture);
     const Result<Scenario> scenario = parse_scenario(text.value(), where);
     if (!scenario) return scenario.failure();
     return judge_run(scenario.value(), question);
@@ -121,7 +125,7 @@ int judge_command(const JudgeOptions& options) {
   if (const Status known = check_model(question.model); !known) return refuse(known.error());
   question.limits.bytes_max = options.memory.value_or(std::int64_t{2} << 30);
   if (options.memory) keep_to_memory(*options.memory, true, std::int64_t{150} << 20);
-  const Result<JudgedHistory> found = judged_of(options.what, question);
+  const Result<JudgedHistory> found = judged_of(options.what, question, options.picture);
   if (!found) return refuse(found.error());
   const JudgedHistory& judged = found.value();
   const int exit_status =

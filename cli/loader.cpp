@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include "cli/common.h"
+#include "cli/protected_files.h"
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/base/platform/files.h"
@@ -15,6 +16,7 @@
 #include "core/run/script_tokens.h"
 #include "core/scenario/json_reader.h"
 #include "core/scenario/scenario.h"
+#include "core/scenario/script_file.h"
 
 namespace netsplit::cli {
 namespace {
@@ -52,8 +54,9 @@ class LoaderFolder {
   std::filesystem::path path_;
 };
 
-// The user's paths go into a file, so that no shell ever sees them.
-Result<std::string> run_loader(Json request) {
+// The user's paths go into a file, so that no shell ever sees them. `on_input` receives each file
+// that the loader has read, even if it has failed.
+Result<std::string> run_loader(Json request, const OnPath& on_input = protect_input) {
   const LoaderFolder folder;
   if (!folder.exists()) return Error{"no temporary folder can be created; check TMPDIR"};
   request["settings"] = platform::settings_folder();
@@ -68,6 +71,9 @@ Result<std::string> run_loader(Json request) {
   const std::string command = (is_windows ? "node " : "exec node ") + folder.quoted("main.mjs") +
                               " 2>" + folder.quoted("log");
   const int status = std::system(command.c_str());  // NOLINT(cert-env33-c): also works under Node
+  const Result<std::string> inputs = platform::read_file(folder.file("inputs"));
+  std::istringstream lines(inputs ? inputs.value() : std::string());
+  for (std::string line; std::getline(lines, line);) on_input(line);
   if (status == 0) return platform::read_file(folder.file("output"));
   if (const Result<std::string> error = platform::read_file(folder.file("error")))
     return Error{error.value()};
@@ -107,14 +113,20 @@ Result<std::string> test_file_for(const std::string& path, const std::string& ro
   return run_loader({{"command", "new"}, {"file", path}, {"route", route}});
 }
 
-std::vector<std::string> loaded_files(const std::string& path) {
-  const Result<std::string> text = read_input(path, project_bytes_max);
-  if (!text || !needs_loader(path, text.value())) return {};
-  const Result<std::string> list = run_loader({{"command", "list"}, {"file", path}});
-  std::istringstream lines(list ? list.value() : std::string());
-  std::vector<std::string> files;
-  for (std::string line; std::getline(lines, line);) files.push_back(line);
-  return files;
+void visit_scenario_files(const std::string& path, const OnPath& on_file) {
+  if (!platform::exists(path) || platform::is_device(path)) return;  // a pipe can be read only once
+  const auto visit = [&](const std::string& file) {
+    on_file(file);
+    Result<std::string> text = platform::read_file(file, project_bytes_max);
+    if (text && needs_loader(file, text.value()))
+      (void)run_loader({{"command", "load"}, {"file", file}}, on_file);
+    return text;
+  };
+  const Result<std::string> text = visit(path);
+  if (!text) return;
+  (void)with_script_beside(text.value(), path, [&](const std::string& name) {
+    return visit((std::filesystem::path(path).parent_path() / name).string());
+  });
 }
 
 Result<std::string> serve_finding(const std::string& design, std::string_view finding,

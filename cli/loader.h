@@ -2,6 +2,7 @@
 // one script (core/run/script_bundle.h). The command line contains the loader's files.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,9 +26,10 @@ Result<std::string> read_design_file(const std::string& path);
 // The text of a new test file at `path` for the handler in the file `route`.
 Result<std::string> test_file_for(const std::string& path, const std::string& route);
 
-// The files that the loader reads for this design, even if one of them is invalid. Empty if the
-// design needs no loader.
-std::vector<std::string> loaded_files(const std::string& path);
+// Visits a scenario's file, and the files that it imports or names or that belong to its project,
+// even if one of them is invalid. Does nothing for an id, a share link or a pipe.
+using OnPath = std::function<void(const std::string&)>;
+void visit_scenario_files(const std::string& path, const OnPath& on_file);
 
 // Serves the web app on the loopback address until this program ends, and returns the address at
 // which the app opens `finding`. The app comes from the address `page`, or else from the npm

@@ -4,6 +4,7 @@
 
 #include "cli/common.h"
 #include "cli/interrupt.h"
+#include "cli/protected_files.h"
 #include "core/base/printable_text.h"
 
 namespace netsplit::cli {
@@ -17,6 +18,7 @@ Status OutputFile::open(const std::string& option, const std::string& path) {
 
 Status OutputFile::open_file(const std::string& option, const std::string& path) {
   if (path.empty()) return Done{};
+  if (Status claimed = claim_output(option, path); !claimed) return claimed;
   Status opened = file_.open(option + " " + path, path);
   if (!file_.temporary_path().empty()) remove_on_signal(file_.temporary_path());
   return opened;
@@ -53,8 +55,10 @@ Status write_whole_file(const std::string& option, const std::string& path, std:
   return opened ? file.save_or_print(text) : opened;
 }
 
-Result<platform::File> lock_resumable_file(const std::string& where, const std::string& path,
+Result<platform::File> lock_resumable_file(const std::string& option, const std::string& path,
                                            bool resumes) {
+  if (const Status claimed = claim_output(option, path); !claimed) return claimed.failure();
+  const std::string where = option + " " + path;
   if (!resumes) return platform::open_locked(where, path);
   return platform::open_locked(where, path, [&] {
     note(where + ": another process is writing it; waiting for that process before resuming");

@@ -9,8 +9,9 @@
 
 namespace netsplit::cli {
 
-// An AtomicFile that a signal does not leave behind. A command opens it before the work starts, so
-// that a path that cannot be written is reported early. Unless it is open, writing does nothing.
+// An AtomicFile that a signal does not leave behind. A command opens it after reading its input and
+// before the work starts, so that a path that cannot be written, or that names an input, is
+// reported early. Unless it is open, writing does nothing.
 class OutputFile {
  public:
   ~OutputFile();
@@ -38,7 +39,7 @@ Status write_whole_file(const std::string& option, const std::string& path, std:
 
 // Opens and locks the file of a checkpoint or a sweep. With `resumes`, it waits for another process
 // that is writing the file; otherwise that is an error.
-Result<platform::File> lock_resumable_file(const std::string& where, const std::string& path,
+Result<platform::File> lock_resumable_file(const std::string& option, const std::string& path,
                                            bool resumes);
 
 // Renames a file that cannot be resumed to FILE.old, FILE.old2 or the like, and returns that name.

@@ -5,6 +5,8 @@
 #include <map>
 
 #include "cli/common.h"
+#include "cli/loader.h"
+#include "cli/protected_files.h"
 #include "core/base/hash.h"
 #include "core/base/plain_text.h"
 #include "core/base/platform/files.h"
@@ -97,6 +99,7 @@ Result<std::string> code_file_for(const std::string& what, const std::string& ou
     });
   }
   if (code.empty()) return no_file;
+  visit_scenario_files(what, protect_input);  // with --code, nothing else reads its imports
   std::error_code fault;
   const fs::path folder = fs::absolute(out, fault).parent_path();
   return fs::proximate(fs::absolute(code, fault), folder, fault).generic_string();

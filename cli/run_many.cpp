@@ -8,8 +8,10 @@
 
 #include "cli/common.h"
 #include "cli/junit.h"
+#include "cli/loader.h"
 #include "cli/output_file.h"
 #include "cli/printed_command.h"
+#include "cli/protected_files.h"
 #include "cli/regression_file.h"
 #include "cli/run_setup.h"
 #include "cli/scenario_folder.h"
@@ -284,6 +286,11 @@ int run_many(const RunOptions& options) {
   if (options.junit.ends_with(".js") || options.junit.ends_with(".json"))
     return refuse("--junit " + options.junit +
                   ": expected the name of the XML report to write, such as results.xml");
+  for (const Case& one : cases.value()) {
+    if (options.junit.empty()) break;
+    visit_scenario_files(one.what, protect_input);
+    protect_input(one.script);
+  }
   if (const Status opened = junit.open_file("--junit", options.junit); !opened)
     return refuse(opened.error());
   const std::vector<Line> lines = run_all_cases(cases.value(), options);

@@ -164,6 +164,9 @@ int solve_command(const SolveOptions& options) {
   Result<Scenario> reference = open_challenge(options.challenge);
   if (!reference) return refuse(reference.error());
   Scenario& scenario = reference.value();
+  OutputFile file;
+  if (const Status opened = file.open_file("--out", options.out); !opened)
+    return refuse(opened.error());
   Solved solved = scenario.challenge->kind == ChallengeKind::break_it ? solve_break_it(scenario)
                                                                       : solve_fix_it(scenario);
   print_report("Result: " + solved.verdict + "\nGoal: " + scenario.challenge->goal + "\n\n" +
@@ -172,7 +175,7 @@ int solve_command(const SolveOptions& options) {
     Challenge with_best = *scenario.challenge;
     if (solved.solution || solved.is_sound) with_best.solution = std::move(solved.solution);
     scenario.challenge = share_challenge(std::move(with_best));
-    const Status written = write_whole_file("--out", options.out, write_scenario(scenario));
+    const Status written = file.save_or_print(write_scenario(scenario));
     if (!written) return refuse(written.error());
   }
   return solved.is_sound ? as_expected : not_as_expected;

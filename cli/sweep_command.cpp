@@ -11,6 +11,7 @@
 #include "cli/line_wrap.h"
 #include "cli/output_file.h"
 #include "cli/printed_command.h"
+#include "cli/protected_files.h"
 #include "cli/script_warnings.h"
 #include "cli/search_limits.h"
 #include "cli/shard.h"
@@ -255,6 +256,7 @@ int sweep_command(const SweepOptions& options) {
 int merge_command(const MergeOptions& options) {
   std::vector<SweepFile> files;
   for (const std::string& path : options.files) {
+    protect_input(path);
     Result<SweepFile> file = open_sweep_file(path);
     if (!file) return refuse(file.error());
     files.push_back(std::move(file).value());

@@ -119,7 +119,7 @@ Status SweepOutput::open(const std::string& path, bool resumes, SweepHeader& hea
     lock_.reset(std::fopen(path.c_str(), "wb"));
     return lock_ == nullptr ? failure() : write(header_text(header));
   }
-  Result<platform::File> lock = lock_resumable_file(where(), path, resumes);
+  Result<platform::File> lock = lock_resumable_file("--out", path, resumes);
   if (!lock) return lock.failure();
   lock_ = std::move(lock).value();
   std::error_code fault;

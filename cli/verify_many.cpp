@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "cli/interrupt.h"
+#include "cli/loader.h"
+#include "cli/protected_files.h"
 #include "cli/scenario_folder.h"
 #include "cli/verification.h"
 #include "core/base/names.h"
@@ -23,7 +25,7 @@ struct ScenarioResult {
   VerifyOutcome outcome{};
 
   const char* mark() const {
-    if (status == as_expected && outcome == VerifyOutcome::only_as_written) return "! ";
+    if (status != not_as_expected && outcome == VerifyOutcome::only_as_written) return "! ";
     if (status == as_expected && outcome == VerifyOutcome::sampled) return "~ ";
     if (status == as_expected && outcome == VerifyOutcome::proved) return "✓ ";
     return status == not_as_expected ? "✗ " : "? ";
@@ -55,6 +57,7 @@ Result<std::vector<std::string>> scenarios_to_verify(const std::vector<std::stri
     for (const std::string& file : files.value()) {
       if (is_saved_counterexample(file)) {
         note(file + ": skipped, because it is a saved counterexample, for \"netsplit run\"");
+        release_input(file);  // --out may name this folder again
       } else {
         add(file);
       }
@@ -206,6 +209,9 @@ int verify_many(const VerifyOptions& options) {
   for (const std::string& report : {options.junit, options.markdown}) {
     if (report.ends_with(".js") || report.ends_with(".mjs") || report.ends_with(".json"))
       return refuse(report + ": expected the name of a report after --junit and --markdown");
+  }
+  if (!(options.out + options.junit + options.markdown).empty()) {
+    for (const std::string& what : scenarios.value()) visit_scenario_files(what, protect_input);
   }
   OutputFile junit, markdown;
   for (const Status& opened :

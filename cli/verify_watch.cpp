@@ -1,7 +1,6 @@
 // `netsplit verify --watch`: replays the last counterexample and verifies again on each save.
 #include <atomic>
 #include <cstdio>
-#include <filesystem>
 #include <mutex>
 #include <optional>
 #include <utility>
@@ -9,13 +8,13 @@
 #include "cli/interrupt.h"
 #include "cli/line_wrap.h"
 #include "cli/loader.h"
+#include "cli/protected_files.h"
 #include "cli/status_line.h"
 #include "cli/verification.h"
 #include "core/base/platform/files.h"
 #include "core/base/platform/platform.h"
 #include "core/base/platform/watched_files.h"
 #include "core/report/explanation_text.h"
-#include "core/scenario/script_file.h"
 #include "core/verify/findings/finding_replay.h"
 
 namespace netsplit::cli {
@@ -27,15 +26,9 @@ constexpr int watch_interval_ms = 100;
 class SaveWatch {
  public:
   explicit SaveWatch(const std::string& path) {
-    const auto watch_and_read = [&](const std::string& file) {
+    visit_scenario_files(path, [&](const std::string& file) {
+      protect_input(file);
       files_.watch(file);
-      return read_input(file);
-    };
-    const Result<std::string> text = watch_and_read(path);
-    if (!text) return;
-    for (const std::string& file : loaded_files(path)) files_.watch(file);
-    (void)with_script_beside(text.value(), path, [&](const std::string& name) {
-      return watch_and_read((std::filesystem::path(path).parent_path() / name).string());
     });
   }
 
@@ -169,6 +162,7 @@ int verify_on_each_save(const VerifyOptions& options) {
     return refuse("--watch: expected one existing JavaScript or JSON file");
   if (options.json || options.printed_files() > 0)
     return refuse("--watch prints its reports as text; write the other formats to files");
+  visit_scenario_files(path, protect_input);
   if (const Status opened = VerifyFiles().open(options, path, options.out, true); !opened)
     return refuse(opened.error());
 

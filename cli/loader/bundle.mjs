@@ -3,7 +3,7 @@
 
 import { dirname, join, resolve } from 'node:path';
 import { is_for_deno, map_deno_imports } from './deno_imports.mjs';
-import { files_read, InputError, is_file, read_source, relative_path, throw_build_error } from './input.mjs';
+import { files_read, folders_above, InputError, is_file, read_source, relative_path, throw_build_error } from './input.mjs';
 import { from_runtime, generated, is_library, provide_platform, replace_modules, replace_prisma, runtime } from './modules.mjs';
 
 /**
@@ -75,6 +75,9 @@ export async function bundle_project(tools, project) {
   const { root, routes, test_file, replaced } = project;
   /** @type {Set<string>} */
   const used = new Set();
+  // esbuild reads these itself.
+  const settings = routes.flatMap(folders_above).flatMap((folder) => ['package.json', 'tsconfig.json', 'jsconfig.json'].map((name) => join(folder, name)));
+  for (const file of settings.filter(is_file)) files_read.add(file);
   /** @type {Set<string>} */
   const clients = new Set();
   const setup = (/** @type {any} */ build) => {

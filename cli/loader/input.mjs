@@ -5,7 +5,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 
 export class InputError extends Error {}
 
-/** @type {Set<string>} For --watch. */
+/** @type {Set<string>} --watch follows these, and no output option may replace them. */
 export const files_read = new Set();
 
 /** @param {string} path */

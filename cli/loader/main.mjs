@@ -1,5 +1,5 @@
 // cli/loader.cpp copies this folder, and runs this file with request.json beside it. The result is the
-// file "output", or else the file "error" with one message.
+// file "output", or else the file "error" with one message. The file "inputs" lists the files that were read.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { design_script } from './design_script.mjs';
@@ -22,9 +22,7 @@ async function load(file, settings) {
 async function run({ command, file, route, settings, page }) {
   if (command === 'new') return new_test_file(find_tools(file, settings, 'all'), file, route);
   if (command === 'serve') return start_server(file, page);
-  if (command === 'load') return load(file, settings);
-  await load(file, settings).catch(() => {});  // an invalid file is among those to list
-  return [...files_read].join('\n');
+  return load(file, settings);
 }
 
 const request = JSON.parse(readFileSync(beside('request.json'), 'utf8'));
@@ -35,3 +33,4 @@ try {
   writeFileSync(beside('error'), message);
   process.exitCode = 1;
 }
+writeFileSync(beside('inputs'), [...files_read].join('\n'));

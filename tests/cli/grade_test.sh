@@ -117,9 +117,9 @@ notes 'has no "challenge" section'
 expect 2 grade homework.json clas.csv
 notes 'there is no file or folder "clas.csv"'
 expect 2 grade homework.json class.csv --csv class.csv
-notes 'this file is an input'
+notes 'which the command reads'
 expect 2 grade homework.json class.csv --junit homework.json
-notes 'this file is an input'
+notes 'which the command reads'
 printf '%s\n' "\"Ann,$good" "Bob,$good" "Cy\",$good" >quote.csv
 expect 2 grade homework.json quote.csv
 notes 'is there a stray quote?'

@@ -24,6 +24,16 @@ test('new --for writes a test that finds the bugs, leaks nothing, and keeps a re
   netsplit(0, ['run', 'test.json']);
 });
 
+test('no output replaces a file of the project', () => {
+  const file = write_handler('await prisma.user.deleteMany();');
+  for (const input of ['route.ts', 'lib/prisma.ts', 'prisma/schema.prisma', 'package.json', 'tsconfig.json']) {
+    const before = read(input);
+    assert.match(netsplit(2, ['verify', file, '--runs', '10', '--markdown', input]), /which the command reads/);
+    assert.equal(read(input), before);
+  }
+  assert.match(netsplit(2, ['run', 'lock-fenced', file, '--junit', 'route.ts']), /which the command reads/);
+});
+
 test('a handler that does nothing is not tested, and the verdict names the lookup', () => {
   const file = write_handler('const user = await prisma.user.findUnique({ where: { email: "nobody@example.com" } }); if (user) await prisma.user.delete({ where: { id: user.id } });');
   assert.match(netsplit(3, ['verify', file]),
