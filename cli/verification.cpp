@@ -1,5 +1,6 @@
 #include "cli/verification.h"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <set>
@@ -257,7 +258,7 @@ std::vector<TestCase> verification_tests(const VerifyOptions& options, const Ver
     test.seconds =
         static_cast<double>(done.elapsed_ms) / 1000 / static_cast<double>(report.properties.size());
     test.message = verdict_phrase(property).english();
-    if (property.status() == VerifiedProperty::Status::not_tested)
+    if (property.status() == VerifiedProperty::Status::not_tested && !options.allow_undecided)
       test.outcome = TestCase::Outcome::error;
     if (!property.fails()) continue;
     test.outcome = TestCase::Outcome::failed;
@@ -271,6 +272,10 @@ std::vector<TestCase> verification_tests(const VerifyOptions& options, const Ver
                      TestCase::Outcome::failed, variation_verdict(*one).english(),
                      variation_text(*one)});
   }
+  const auto passes = [](const TestCase& one) { return one.outcome == TestCase::Outcome::passed; };
+  if (report.verdict(options.request) == RunVerdict::undecided && !options.allow_undecided &&
+      std::all_of(cases.begin(), cases.end(), passes))
+    cases.push_back(unverified_test(cases.front().group, headline_of(options, done)));
   return cases;
 }
 
@@ -284,8 +289,9 @@ TestCase unverified_test(const std::string& name, const std::string& error) {
 }
 
 int conclude_verification(const VerifyOptions& options, const Verification& done) {
-  return with_warnings(exit_status_of(done.report.verdict(options.request)), done.warnings,
-                       options.strict);
+  return with_warnings(
+      exit_status_of(done.report.verdict(options.request), options.allow_undecided), done.warnings,
+      options.strict);
 }
 
 Status VerifyFiles::open(const VerifyOptions& options, const std::string& what,

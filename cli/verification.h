@@ -26,6 +26,7 @@ struct VerifyOptions {
   std::string page;
   bool regression = false;
   bool strict = false;
+  bool allow_undecided = false;
   bool json = false;
   bool watch = false;
   bool open = false;

@@ -90,6 +90,7 @@ void add_verify_command(Commands& commands) {
                "Write the report to FILE as Markdown, with sequence diagrams");
   command.json(options.json);
   command.strict(options.strict);
+  command.allow_undecided(options.allow_undecided);
   command.memory_limit();
   command.help(
       {"The first line says whether you are done. The command tries every single fault, and shares "
@@ -105,13 +106,12 @@ void add_verify_command(Commands& commands) {
         {"Verify several scenarios, with one report for CI",
          {"netsplit verify lock-fenced 2pc-blocking --runs 200 --junit verdicts.xml"}},
         {"Get the same verdict on every machine", {"netsplit verify lock-fenced --runs 2000"}}},
-       {{as_expected, "No unexpected violation was found"},
+       {{as_expected, "The first line says \"Done\""},
         {not_as_expected,
          "A property is violated unexpectedly, --robust found a workload that fails, or --strict "
          "found a warning"},
         {bad_input, bad_input_help},
-        {undecided,
-         "No violation was found, but a property was not tested, or --finish could not be met"}}});
+        {undecided, "The first line says \"Not tested\", \"Not finished\" or \"Not done\""}}});
 }
 
 }  // namespace netsplit::cli

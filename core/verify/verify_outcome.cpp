@@ -24,8 +24,9 @@ RunVerdict VerifyReport::verdict() const {
 RunVerdict VerifyReport::verdict(const VerifyRequest& request) const {
   if (request.is_robust && std::any_of(variations.begin(), variations.end(), fails_with_workload))
     return RunVerdict::not_as_expected;
-  if (request.must_finish && outcome() == VerifyOutcome::unfinished) return RunVerdict::undecided;
-  return verdict();
+  if (outcome() == VerifyOutcome::broken) return RunVerdict::not_as_expected;
+  const bool is_done = outcome() == VerifyOutcome::sampled || outcome() == VerifyOutcome::proved;
+  return is_done ? RunVerdict::as_expected : RunVerdict::undecided;
 }
 
 bool VerifyReport::lacks_single_faults() const {

@@ -13,8 +13,9 @@ after(() => rmSync(work, { recursive: true }));
 function assert_status(code, expected) {
   const file = join(work, 'mine.js');
   writeFileSync(file, code);
-  const { status, stdout, stderr } = spawnSync(process.env.NETSPLIT, ['verify', file, '--runs', '300'], { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.env.NETSPLIT, ['verify', file, '--runs', '300', '--allow-undecided'], { encoding: 'utf8' });
   assert.equal(status, expected, stdout + stderr);
+  assert.match(stdout, /^(Broken|Done|Not finished)/);
   assert.doesNotMatch(stdout, /✗ no_fault/);
 }
 

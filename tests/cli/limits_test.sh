@@ -47,7 +47,7 @@ expect 2 judge "$early" --memory 20MiB
 says "--memory 20MiB: memory limit exceeded; raise the limit or try a smaller run"
 
 # The model checkers stop at their share of the memory, and the random runs continue.
-expect 0 verify raft-election --memory 32MiB --runs 1000 --threads 1
+expect unfinished verify raft-election --memory 32MiB --runs 1000 --threads 1
 
 # Many clients are judged to the end; tests/scenarios/looks_test.cpp counts what that costs.
 expect 0 run "$limits/remote-call-400-clients.json" --quiet

@@ -15,12 +15,14 @@ fail() {
 }
 # skip WHAT: ./dev test lists these lines at its end.
 skip() { echo "SKIPPED: $1"; }
-# expect STATUS arguments…: runs the program and keeps what it printed.
+# expect STATUS arguments…: runs the program and keeps what it printed. The status "unfinished" is a 3 with
+# which verify says "Not finished", as a small --runs often does, and so differs from "Not tested".
 expect() {
   local wanted=$1 status
   shift
   "$netsplit" "$@" >"$work/out" 2>"$work/err" </dev/null
   status=$?
+  if [ "$wanted $status" = "unfinished 3" ] && grep -q 'Not finished: ' "$work/out"; then return; fi
   [ "$status" = "$wanted" ] || fail "netsplit $* ended with $status, expected $wanted"
 }
 prints() { grep -qF -e "$1" "$work/out" || fail "expected to print: $1"; }

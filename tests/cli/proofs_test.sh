@@ -17,7 +17,7 @@ prints "holds in every run with any number of faults"
 breaks checkout-two-clients.js 's/idempotencyKey: order/idempotencyKey: ctx.uniqueId()/' charged_once
 
 # Liveness beside a polling loop.
-expect 0 verify outbox-fixed.js --runs 300
+expect unfinished verify outbox-fixed.js --runs 300
 grep -qE '^✓ .*all_charged.*: holds in every run with up to 1 fault' out || fail "liveness is proved"
 breaks outbox-fixed.js 's/await queue.send/await db.delete("outbox", row.id); &/' all_charged
 
@@ -37,7 +37,7 @@ prints "✓ last_wins"
 
 # A proof for some kinds of fault is no proof for one fault, on any number of threads.
 for threads in 1 2; do
-  expect 0 verify outbox-fixed.js --runs 10 --verbose --threads $threads
+  expect unfinished verify outbox-fixed.js --runs 10 --verbose --threads $threads
   prints "Proved only for"
   prints "Nothing is proved for pause"
   ! grep -q '^✓' out || fail "a partial proof has no tick"

@@ -24,18 +24,18 @@ prints "collector.js"
 prints "The call of user begins at 300.001 s instead of 0.100 s."
 prints "No fault is needed."
 replays complete
-edited 0 collector.js 's/call: async/at: "100ms", &/'
+edited unfinished collector.js 's/call: async/at: "100ms", &/'
 prints "only the start times that the design states"
-edited 0 collector.js 's/call: async/at: ["1s", "2min"], &/'
+edited unfinished collector.js 's/call: async/at: ["1s", "2min"], &/'
 edited 1 collector.js 's/call: async/at: ["4min", "6min"], &/'
 edited 2 collector.js 's/call: async/at: ["6min", "4min"], &/'
 notes "the option at of user needs a time, or a range"
 # Beside a stated time, it is another workload.
-edited 0 collector.js 's/gc: Gc,/viewer: Client.with({ at: "1s", call: ({ s3 }) => s3.get("blob") }), &/'
+edited 3 collector.js 's/gc: Gc,/viewer: Client.with({ at: "1s", call: ({ s3 }) => s3.get("blob") }), &/'
 prints "holds as written, but fails with another start time"
 # A fast loop beside the collector does not hide it, and a collector that deletes nothing passes.
 edited 1 collector.js 's/start(ctx) { /&ctx.every("1s", () => ctx.parts.s3.get("status")); /'
-edited 0 collector.js 's/delete("blob")/delete("other")/'
+edited unfinished collector.js 's/delete("blob")/delete("other")/'
 prints "others were only sampled"
 # A task may work only in some of its rounds.
 edited 1 collector.js 's/ctx.every("5min", async () => {/ctx.every("1min", async () => { if (++this.round % 7 > 0) return;/; s/class Gc {/& round = 0;/'
@@ -46,18 +46,18 @@ expect 1 verify blocked-job.js --runs 200 --markdown report.md
 prints "No fault is needed."
 expect 1 verify day-old-orders.js --runs 200
 prints "It takes one fault"
-edited 0 day-old-orders.js 's/charge(n, 5)/charge(n, 5, { idempotencyKey: n })/; s/charge(id, 5)/charge(id, 5, { idempotencyKey: id })/'
+edited unfinished day-old-orders.js 's/charge(n, 5)/charge(n, 5, { idempotencyKey: n })/; s/charge(id, 5)/charge(id, 5, { idempotencyKey: id })/'
 
 # Code behind a deadline of days gets faults too, and a deadline of weeks is no liveness violation.
 expect 1 verify trial-end.js --runs 300
 prints "It takes one fault"
 replays charged_once
-edited 0 trial-end.js 's/idempotencyKey: .* }/idempotencyKey: id }/'
-runs=30 edited 0 trial-end.js 's/3 \* DAY/30 * DAY/; s/chargedOnce: .*/paid({ parts: { db } }) { if (db.rows("trials").some((row) => !row.paid)) return "Unpaid."; } };/; s/const always/const eventually/'
+edited unfinished trial-end.js 's/idempotencyKey: .* }/idempotencyKey: id }/'
+runs=30 edited unfinished trial-end.js 's/3 \* DAY/30 * DAY/; s/chargedOnce: .*/paid({ parts: { db } }) { if (db.rows("trials").some((row) => !row.paid)) return "Unpaid."; } };/; s/const always/const eventually/'
 
 # Another workload is amber, unless the user asks for a robust design.
 for design in one-buyer buyer-and-viewer; do
-  expect 0 verify $design.js --runs 200 --out unwanted.json
+  expect 3 verify $design.js --runs 200 --out unwanted.json
   prints "Not done: correct only as written, because stock fails with a second call"
   [ ! -s unwanted.json ] || fail "--out writes only what makes the command fail"
   replays stock
@@ -73,7 +73,7 @@ edited 0 one-buyer.js 's/tx.get("stock", 1)/tx.get("stock", 1, { forUpdate: true
 prints "Also passed    a second call"
 edited 0 one-buyer.js 's/Buy(ctx)/Buy(ctx, from, { n })/; s/tx.get("stock", 1)/tx.get("stock", n)/' --robust
 prints "the script throws with a second call"
-expect 0 verify patient-caller.js --runs 600
+expect 3 verify patient-caller.js --runs 600
 prints "because no_lost_like fails with a caller that waits longer"
 replays no_lost_like
 runs=600 edited 0 patient-caller.js 's/Like({ user: n })/Like({ user: n }, { timeout: "3s" })/' --robust
@@ -87,12 +87,12 @@ omits "Why:"
 expect 0 verify login-limit-fixed.js --runs 400 --assumptions
 prints "· limited (safety): holds only if no fault outlasts"
 replays limited
-edited 0 login-limit-fixed.js 's/^});/}, { longestFault: "1min" });/'
+edited unfinished login-limit-fixed.js 's/^});/}, { longestFault: "1min" });/'
 omits "outlasts"
 expect 0 verify server-error.js --runs 600 --assumptions
 prints "never returns a server error"
 prints "The option pay.errors is true."
-expect 0 verify clock-skew.js --runs 600 --verbose
+expect 3 verify clock-skew.js --runs 600 --verbose
 prints "Relies on      the clocks agree"
 
 # A scenario file can change a default, but only one that exists.

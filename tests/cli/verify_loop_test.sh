@@ -51,7 +51,7 @@ count 2 "<failure " all.xml
 count 1 "| designs/shop.js | Broken: 2 properties are violated |" all.md
 [ "$(ls found)" = shop.counterexample.json ] || fail "expected one counterexample"
 expect 1 run found
-expect 0 verify designs/safe.js found ./designs/safe.js --runs 60
+expect 0 verify designs/safe.js found ./designs/safe.js --runs 60 --allow-undecided
 notes "skipped, because it is a saved counterexample"
 prints "Result: no unexpected violation found in 1 scenario"
 expect 0 verify designs/safe.js lock-fenced --runs 2000
@@ -76,7 +76,7 @@ export class Poller { n = 0; start(ctx) { ctx.every("1s", () => { this.n += 1; }
 export const scenario = design({ poller: Poller });
 export const eventually = { polls: { holds: ({ parts }) => parts.poller.n > 0 } };
 END
-expect 0 verify live.js --runs 20 --verbose
+expect unfinished verify live.js --runs 20 --verbose
 prints "random runs decided it"
 expect 2 verify designs --out bug.json
 notes "expected an existing folder"
@@ -107,7 +107,7 @@ for mock in netsplit-desktop xdg-open open; do
   chmod +x "bin/$mock"
 done
 opens() { PATH=$work/bin DISPLAY=mock bin/netsplit verify --open --runs 60 "$@" >out 2>err; }
-opens designs/safe.js || fail "--open changed the exit status"
+opens designs/safe.js --allow-undecided || fail "--open changed the exit status"
 opens designs/shop.js
 awaits 1 "/designs/shop.js --finding #v1." opened
 opens designs/shop.js --page "$page"

@@ -24,7 +24,7 @@ export function all_mutants() {
     .sort((a, b) => a.turn - b.turn).map(({ mutant }) => mutant);
 }
 
-const label_by_status = { 0: 'survived', 1: 'killed', 3: 'not tested' };
+const label_by_outcome = { broken: 'killed', not_tested: 'not tested' };
 
 // Resolves to { label, property }, where `property` is the first violated property. A mutant that
 // fails only with another workload is "amber".
@@ -32,9 +32,9 @@ export function verify(program, mutant, options) {
   return new Promise((resolve, reject) => {
     const words = ['verify', '-', '--json', '--threads', '1', ...options.map(String)];
     const child = execFile(program, words, { maxBuffer: Infinity }, (error, stdout) => {
-      const label = label_by_status[error ? error.code : 0];
-      if (!label) return reject(new Error(`${mutant.id}: ${error.message}`));
-      const { properties, variations } = JSON.parse(stdout);
+      if (error && error.code !== 1 && error.code !== 3) return reject(new Error(`${mutant.id}: ${error.message}`));
+      const { outcome, properties, variations } = JSON.parse(stdout);
+      const label = label_by_outcome[outcome] ?? 'survived';
       const violated = properties.find(({ status }) => status === 'violated');
       const amber = variations.find((one) => one.violated && one.consequence === 'workload');
       if (label === 'survived' && amber) return resolve({ label: 'amber', property: amber.violated.name });

@@ -14,7 +14,7 @@ verify_step() {
   local wanted=$1
   shift
   : >"$work/summary"
-  PATH=$(cat "$work/path"):$PATH NETSPLIT_SCENARIOS=$(printf '%s\n' "$@") NETSPLIT_OPTIONS='--runs 300' RUNNER_TEMP=$work \
+  PATH=$(cat "$work/path"):$PATH NETSPLIT_SCENARIOS=$(printf '%s\n' "$@") NETSPLIT_OPTIONS="--runs 2000 ${more_options-}" RUNNER_TEMP=$work \
     GITHUB_STEP_SUMMARY=$work/summary bash packaging/action/verify.sh >"$work/out" 2>"$work/err"
   [ $? = "$wanted" ] || fail "verifying $* ends with status $wanted"
 }
@@ -23,6 +23,8 @@ verify_step 0 lock-fenced
 verify_step 1 "$work/*client.js" '' lock-fenced
 [ "$(grep -c '^## ' "$work/summary")" = 2 ] || fail "the summary has both reports"
 grep -q '^sequenceDiagram' "$work/summary" || fail "the summary has a diagram"
+verify_step 3 tests/designs/claims/seat-hold.js lock-fenced
+more_options=--allow-undecided verify_step 0 tests/designs/claims/seat-hold.js
 mkdir -p "$work/designs/a/b"
 cp "$work/a broken client.js" "$work/designs/top.js"
 cp "$work/a broken client.js" "$work/designs/a/b/deep.js"

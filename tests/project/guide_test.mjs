@@ -53,7 +53,7 @@ test('the guide leads from the bug to its fix, and the fix needs its transaction
 
 test('a fix that reads the credits and writes the sum fails only with the second purchase', () => {
   write('two.netsplit.ts', read('hook.netsplit.ts').replace('// { type:', '{ type:'));
-  netsplit(0, ['verify', 'two.netsplit.ts', '--runs', '100']);
+  assert.match(netsplit(3, ['verify', 'two.netsplit.ts', '--runs', '100']), /^Not finished/);
   write(route, fixed.replace('{ increment: 5 }', '(await tx.user.findUnique({ where: { id: userId } })).credits + 5'));
   assert.match(netsplit(0, ['verify', 'hook.netsplit.ts', '--runs', '100']), /only the requests in the test file/);
   assert.match(netsplit(1, ['verify', 'two.netsplit.ts', '--runs', '100']), /^Broken: handles_concurrency is violated[^]*User\.credits is 5, but would be 10/);

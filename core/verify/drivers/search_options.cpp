@@ -186,11 +186,10 @@ std::vector<SearchOption> search_options(VerifyRequest& request) {
               request.properties,
               "Verify only this property; may be repeated [default: every claimed property]"),
           flag_row("--robust", request.is_robust,
-                   "Also fail if a design holds as written, but not with another workload, such as "
-                   "a second call"),
+                   "Count a failure with another workload, such as a second call, as a violation"),
           flag_row("--finish", request.must_finish,
-                   "Fail unless every single fault has been tried. Without --time or --runs, take "
-                   "as long as that needs")};
+                   "Take as long as is needed to try every single fault, unless --time or --runs "
+                   "is given")};
 }
 
 std::string command_arguments(const std::vector<SearchOption>& options) {
