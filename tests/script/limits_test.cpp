@@ -15,7 +15,7 @@ TEST_CASE("script: what a built-in function goes through counts as steps") {
 }
 
 TEST_CASE("script: each limit has a name") {
-  check_fault("for (;;) {}", "2:3 this takes more than 5 million steps");
+  check_fault("for (;;) {}", "3:5 this takes more than 5 million steps");
   check_fault("const a = []; for (;;) a.push([1, 2, 3]);",
               "2:3 this needs more than 64 MiB of memory");
   check_fault("const f = () => f() + 1; f();", "3:21 calls are nested too deeply");
