@@ -3,6 +3,7 @@ import { Part } from "netsplit/parts";
 
 const shortest_fault_bound_us = 60_000_000;
 const shortest_run_us = 10_000_000;
+const calls_max = 30_000;  // listing many more would exceed the step limit of a script
 const last_call_us = 7_000_000;  // enough for two attempts that time out
 
 /** @param {number} us */
@@ -64,7 +65,13 @@ export const design = (nodes, { longestFault, clockSkew, ...changes } = {}) => {
   const groups = Object.entries(nodes).flatMap(([name, entry]) => groups_of(name, entry));
   const parts = groups.filter(({ role }) => is_a(role, Part));
   const services = groups.filter((group) => !parts.includes(group)).map(({ name }) => name);
-  const calls = parts.filter(({ role }) => is_client(role)).flatMap(calls_of);
+  const clients = parts.filter(({ role }) => is_client(role));
+  const call_count = clients.reduce((sum, { role, count }) => sum + role.options.calls * count, 0);
+  if (call_count > calls_max) {
+    throw new TypeError(`the clients make ${call_count} calls, but the limit is 30,000 calls in ` +
+      "a design, and 100,000 entries in the schedule of a JSON file");
+  }
+  const calls = clients.flatMap(calls_of);
   const timeouts = parts.flatMap(({ role }) =>
     role.timeouts.map((/** @type {string} */ name) => microseconds(role.options[name])));
   const maxDuration = duration(longestFault !== undefined ? microseconds(longestFault)
