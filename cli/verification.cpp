@@ -14,6 +14,7 @@
 #include "cli/search_limits.h"
 #include "cli/status_line.h"
 #include "core/base/names.h"
+#include "core/base/node_semantics.h"
 #include "core/base/platform/files.h"
 #include "core/base/platform/platform.h"
 #include "core/base/printable_text.h"
@@ -204,7 +205,9 @@ Result<Verification> run_verification(const VerifyOptions& options, const std::s
       [&](const VerifyReport& so_far) { progress.show(so_far, control.elapsed_ms()); });
   if (!report) return report.failure();
   Verification done{what, std::move(scenario), std::move(report).value(), control.elapsed_ms(), {}};
-  done.warnings = warning_lines(what, done.scenario.setup);
+  Setup searched = done.scenario.setup;
+  if (done.report.has_node_semantics) add_node_semantics(searched.defaults);
+  done.warnings = warning_lines(what, searched);
   return done;
 }
 

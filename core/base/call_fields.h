@@ -41,7 +41,7 @@ inline constexpr std::string_view lines = "_#lines";
 
 inline constexpr std::array of_node{numbers, pending, ids, memories, suspended, lines};
 
-// --- In any value, but only with the semantics of Node.js (core/run/node_semantics.h) ------------
+// --- In any value, but only with the semantics of Node.js (core/base/node_semantics.h) -----------
 
 // A group with one of these two fields is a collection in the order of its insertions.
 inline constexpr std::string_view ordered_set = "_#set";

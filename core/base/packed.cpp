@@ -4,6 +4,7 @@
 #include <compare>
 #include <utility>
 
+#include "core/base/call_fields.h"
 #include "core/base/encode.h"
 #include "core/base/error_text.h"
 
@@ -87,7 +88,10 @@ void write_tree(ByteWriter& writer, const PackedTree& tree) {
 }
 
 // As Hidden<T> is among compiled types.
-bool is_hidden(std::string_view name) { return name.starts_with('_'); }
+bool is_hidden(std::string_view name) {
+  return name.starts_with('_') && name != call_fields::ordered_set &&
+         name != call_fields::ordered_map;
+}
 
 // Of the next value, which is passed over.
 std::int64_t wire_size(ByteReader& reader, int depth) {
@@ -141,6 +145,12 @@ Row row_of_parts(std::string_view name, Hint hint, const PackedTree& tree, NodeN
 }
 
 Row row_of(std::string_view name, const PackedTree& tree, NodeNames names) {
+  // The semantics of Node.js wrap some values in a group.
+  const std::string_view wrapper = tree.names.empty() ? std::string_view() : tree.names.front();
+  if (wrapper == call_fields::shared || wrapper == call_fields::ordered_set)
+    return row_of(name, tree.parts.back(), names);
+  if (wrapper == call_fields::ordered_map && tree.parts.front().parts.size() % 2 == 0)
+    return row_of(name, {PackedKind::map, 0, {}, tree.parts.front().parts, {}}, names);
   switch (tree.kind) {
     case PackedKind::nothing:
       return {std::string(name), Hint::none, "none", 0, {}};

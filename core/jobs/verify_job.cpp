@@ -66,8 +66,9 @@ JobResult result_of_verified(const VerifyReport& report, bool is_final) {
   if (report.verdict() == RunVerdict::as_expected) result.standing = PropertyStatus::holds;
   for (const VerifiedProperty& property : report.properties) {
     if (property.counterexample) result.standing = PropertyStatus::violated;
-    if (is_final || property.counterexample)
-      result.findings.push_back(finding_of_verified(property));
+    if (!is_final && !property.counterexample) continue;
+    result.findings.push_back(finding_of_verified(property));
+    result.findings.back().verdict = verdict_below_headline(report, property);
   }
   return result;
 }

@@ -113,12 +113,11 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
           phrase("{} can stay false until {}", {supplied(one.name), one.awaited_timer}));
   }
   add(phrase("Slow recovery"), joined(waits, "; "));
-  for (const VerifiedProperty& one : report.properties) {
-    if (!one.needs_sorted_keys) continue;
-    add(phrase("Sorted keys"),
-        phrase("{} fails if it sees the keys of a Map, Set or object in the order of insertion, as "
-               "in Node.js; keep the keys in an array, or sort them in the property",
-               {supplied(one.name)}));
+  if (const Phrase names = remarks_phrase(report, Remark::reused_key, ", "); !names.empty()) {
+    add(phrase("Key reused"),
+        phrase("{} refused a request whose idempotency key belongs to a different request, and no "
+               "property requires that request to succeed; give each operation its own key",
+               {names}));
   }
   for (Gap& gap : lines) gap.is_prominent = true;
   add(phrase("Never reached"), names_phrase(report.not_reached));

@@ -254,7 +254,8 @@ std::string failing_workloads_text(const VerifyReport& report, const VerifiedPro
 }
 
 // The verdicts of properties without a counterexample.
-std::string grouped_verdicts_text(const std::vector<const VerifiedProperty*>& properties,
+std::string grouped_verdicts_text(const VerifyReport& report,
+                                  const std::vector<const VerifiedProperty*>& properties,
                                   VerifyDetail detail) {
   struct Group {
     std::string verdict;  // with its details
@@ -263,7 +264,7 @@ std::string grouped_verdicts_text(const std::vector<const VerifiedProperty*>& pr
   };
   std::vector<Group> groups;
   for (const VerifiedProperty* property : properties) {
-    std::string verdict = verdict_phrase(*property).english();
+    std::string verdict = verdict_below_headline(report, *property).english();
     const Phrase details = joined(verdict_details(*property), " ");
     if (detail.is_verbose && !details.empty()) verdict += "\n    " + details.english();
     auto group = std::find_if(groups.begin(), groups.end(),
@@ -387,11 +388,6 @@ std::vector<Phrase> verdict_details(const VerifiedProperty& property) {
         phrase("The model checker found none {} either, but tried only some clock readings or "
                "latencies.",
                {extent_phrase(proof->faults)}));
-  }
-  if (!property.node_difference.empty()) {
-    details.push_back(phrase(
-        "Node.js runs {} differently, so this verdict covers only what holds for both behaviours.",
-        {property.node_difference}));
   }
   check::FaultSet unproved = property.allowed;
   for (const Proof& part : partial_proofs(property)) {
@@ -520,7 +516,7 @@ std::string verified_properties_text(const VerifyReport& report, VerifyDetail de
     if (detail.explains_assumptions) text += "\n" + variation_text(*one);
   }
   if (report.is_refused && text.empty()) return {};  // the headline has the reason
-  return text + (text.empty() ? "" : "\n") + grouped_verdicts_text(others, detail);
+  return text + (text.empty() ? "" : "\n") + grouped_verdicts_text(report, others, detail);
 }
 
 std::string verify_markdown(const Scenario& scenario, const VerifyReport& report,
@@ -531,7 +527,8 @@ std::string verify_markdown(const Scenario& scenario, const VerifyReport& report
       ": " + escaped(verify_headline(report)) + "\n\n| Property | Verdict |\n|---|---|\n";
   for (const VerifiedProperty& property : report.properties) {
     if (property.is_error_check() && !property.counterexample) continue;
-    text += "| " + escaped(title_of(property)) + " | " + escaped(verdict_phrase(property)) + ". " +
+    text += "| " + escaped(title_of(property)) + " | " +
+            escaped(verdict_below_headline(report, property)) + ". " +
             escaped(joined(verdict_details(property), " ")) + " |\n";
   }
   text += "\n";

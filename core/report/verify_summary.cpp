@@ -143,6 +143,14 @@ Phrase verify_headline(const VerifyReport& report) {
   return with_conditions(std::move(headline), report);
 }
 
+Phrase verdict_below_headline(const VerifyReport& report, const VerifiedProperty& property) {
+  const auto untested = properties_with(report, VerifiedProperty::Status::not_tested);
+  const bool repeats_headline = report.outcome() == VerifyOutcome::not_tested &&
+                                !untested.empty() &&
+                                verdict_phrase(property) == verdict_phrase(*untested.front());
+  return repeats_headline ? phrase("not tested, for the reason above") : verdict_phrase(property);
+}
+
 std::vector<CoverageLine> brief_coverage(const Scenario& scenario, const VerifyReport& report) {
   std::vector<CoverageLine> lines;
   // These lines matter only once the code needs no further change.

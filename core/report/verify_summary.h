@@ -13,6 +13,9 @@ namespace netsplit {
 // "Done: proved for every run with up to 2 faults", without a full stop.
 Phrase verify_headline(const VerifyReport& report);
 
+// The property's verdict, without repeating a reason that the headline gives.
+Phrase verdict_below_headline(const VerifyReport& report, const VerifiedProperty& property);
+
 // Whether more time would turn an unfinished verification into a finished one.
 bool can_finish(const VerifyReport& report);
 

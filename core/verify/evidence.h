@@ -79,10 +79,8 @@ struct Evidence {
   std::optional<Proof> untimed_part;
   // A model checker violates it, but no timed run inside the fault model has confirmed that.
   bool has_unconfirmed_path = false;
-  // The line at which Node.js runs the script differently, although without a violation.
-  Phrase node_difference;
-  // A run violates it if the property itself gets the keys in their order of insertion.
-  bool needs_sorted_keys = false;
+  // A run seems stuck, but the code may only be waiting for a time of day.
+  bool may_wait_for_time_of_day = false;
   // A long timer until which the property was false in a run after its fault had ended.
   Phrase awaited_timer;
   Phrase long_deadline;  // that the code stores, and that may explain the undecided runs

@@ -7,16 +7,15 @@
 #include "core/base/assert.h"
 #include "core/base/error_text.h"
 #include "core/base/names.h"
+#include "core/base/node_semantics.h"
 #include "core/programs/recording/recording.h"
 #include "core/run/design_info.h"
 #include "core/run/faults/fault_entries.h"
-#include "core/run/node_semantics.h"
 #include "core/scenario/registry.h"
 #include "core/search/fuzz/long_run.h"
 #include "core/verify/drivers/check_search.h"
 #include "core/verify/variations/variation_stage.h"
 #include "core/verify/verify_findings.h"
-#include "core/verify/verify_in_node.h"
 #include "core/verify/verify_model_checks.h"
 
 namespace netsplit {
@@ -96,6 +95,11 @@ Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scena
   return Error{phrase("the scenario claims no property, so there is nothing to verify")};
 }
 
+ExplainOptions explain_options(const VerifyRequest& request) {
+  using Detail = ExplainOptions::Detail;
+  return {request.explains_every_message ? Detail::every_message : Detail::calls, request.file};
+}
+
 class Verifier {
  public:
   Verifier(const Scenario& scenario, const VerifyRequest& request, const SearchControl& control,
@@ -104,11 +108,9 @@ class Verifier {
         request_(request),
         control_(control),
         on_progress_(on_progress),
-        findings_(scenario, report_, control,
-                  [this](std::int64_t, const Setup&) { report_progress(); },
-                  {request.explains_every_message ? ExplainOptions::Detail::every_message
-                                                  : ExplainOptions::Detail::calls,
-                   request.file}) {
+        findings_(
+            scenario, report_, control, [this](std::int64_t, const Setup&) { report_progress(); },
+            explain_options(request)) {
     control_.bytes_max /= memory_shares;
     report_.properties = std::move(properties);
     options_ = {{}, scenario.fault_model, request.seed, request.runs_max, sweep_percent};
@@ -118,7 +120,21 @@ class Verifier {
     }
   }
 
+  // Whether a run has used an order of keys or a shared object, which its setup does not preserve.
+  // The search then ends early, and its report is void.
+  bool needs_node_semantics() const {
+    if (!is_script() || !random_ || has_node_semantics(scenario_.setup.defaults)) return false;
+    return random_->initial().protocol().design->has_shared_initial_state ||
+           random_->tally().coverage.saving_may_matter ||
+           (single_faults_ && single_faults_->tally().coverage.saving_may_matter) ||
+           (variations_ && variations_->coverage().saving_may_matter) ||
+           timed_probe_.coverage().saving_may_matter ||
+           untimed_probe_.coverage().saving_may_matter ||
+           replay_probe_.coverage().saving_may_matter;
+  }
+
   Result<VerifyReport> run() {
+    const ProbeScope replays(&replay_probe_);
     Result<std::unique_ptr<fuzz::Search>> random =
         fuzz::Search::make(scenario_.setup, options_, make_session, control_);
     if (!random) return random.failure();
@@ -141,7 +157,6 @@ class Verifier {
     single_faults_.emplace(random_->initial(), findings_.all_rules().front(), random_->activity(),
                            random_->judge(), control_);
     exclude_decided();
-    plan_node_stage();
     while (const std::optional<Turn> turn = next_turn(timed, untimed)) {
       switch (*turn) {
         case Turn::random:
@@ -165,7 +180,6 @@ class Verifier {
         }
       }
       exclude_decided();
-      plan_node_stage();
       shorten_after_failure();
     }
     report_.stop = reason_to_stop();
@@ -191,7 +205,7 @@ class Verifier {
     return design != nullptr && !design->parts.empty();
   }
   void report_progress() const {
-    if (on_progress_) on_progress_(report_);
+    if (on_progress_ && !needs_node_semantics()) on_progress_(report_);
   }
 
   // Counted work makes the order of the turns reproducible. Under a time limit, the clock takes
@@ -224,7 +238,7 @@ class Verifier {
 
   // The search that is behind its share, or nothing if the verification is over.
   std::optional<Turn> next_turn(const TimedChecks& timed, const UntimedChecks& untimed) {
-    if (may_finish() && control_.is_out_of_time()) return std::nullopt;
+    if (needs_node_semantics() || (may_finish() && control_.is_out_of_time())) return std::nullopt;
     set_weights(timed, untimed);
     finds_nothing_new_ = finds_nothing_new_ || is_saturated(timed, untimed);
     const bool is_untimed_due =
@@ -283,7 +297,7 @@ class Verifier {
   void finish_single_faults() {
     const auto is_wanted = [&] {
       return report_.verdict() != RunVerdict::not_as_expected && !control_.should_stop() &&
-             !variations_->has_failed_workload();
+             !variations_->has_failed_workload() && !needs_node_semantics();
     };
     if (!may_finish()) return;
     const std::int64_t usual_ms = std::exchange(*control_.deadline_ms, request_.finishing_ms_max);
@@ -468,7 +482,8 @@ class Verifier {
   }
 
   bool is_running() const {
-    return !random_has_ended_ && !finds_nothing_new_ && !is_decided() && !control_.should_stop();
+    return !random_has_ended_ && !finds_nothing_new_ && !is_decided() && !control_.should_stop() &&
+           !needs_node_semantics();
   }
 
   // After the verdicts, the timed check briefly looks for counterexamples with fewer faults.
@@ -492,26 +507,19 @@ class Verifier {
         [](const VerifiedProperty& one) { return one.name == "no_fault" && one.counterexample; });
   }
 
-  void plan_node_stage() {
-    if (node_stage_ || !is_script() || has_node_semantics(*scenario_.setup.code.text)) return;
-    const bool is_needed = random_->initial().protocol().design->has_shared_initial_state ||
-                           random_->tally().coverage.saving_may_matter ||
-                           single_faults_->tally().coverage.saving_may_matter ||
-                           timed_probe_.coverage().saving_may_matter ||
-                           untimed_probe_.coverage().saving_may_matter;
-    if (!is_needed) return;
-    node_stage_.emplace(findings_, request_, control_);
-    if (control_.deadline_ms) *control_.deadline_ms -= node_stage_->time_ms();
-  }
-
   fuzz::ScriptCoverage coverage() const {
     fuzz::ScriptCoverage coverage = random_->tally().coverage;
     coverage.merge(single_faults_->tally().coverage);
     coverage.merge(timed_probe_.coverage());
-    // The untimed check leaves the fault model, so the code that it reaches does not count. A
-    // constant that has lost its identity there still invalidates its proofs.
-    coverage.constant_saved |= untimed_probe_.coverage().constant_saved;
-    coverage.constant_compared |= untimed_probe_.coverage().constant_compared;
+    // The code that the other runs reach does not count, because they leave the fault model or the
+    // workload. A difference from Node.js still invalidates their results.
+    for (const fuzz::ScriptCoverage* other :
+         {&untimed_probe_.coverage(), &variations_->coverage(), &replay_probe_.coverage()}) {
+      coverage.constant_saved |= other->constant_saved;
+      coverage.constant_compared |= other->constant_compared;
+      coverage.node_differences.insert(other->node_differences.begin(),
+                                       other->node_differences.end());
+    }
     return coverage;
   }
 
@@ -552,7 +560,13 @@ class Verifier {
         !coverage.wall_clock_readers.empty() && (stored.empty() || longest->length_us >= hours(1));
     report_.calls = tried_calls(exercised);
     variations_->conclude(exercised);
+    const Phrase difference = difference_from_node(exercised);
+    if (!difference.empty()) report_.variations.clear();
     for (VerifiedProperty& property : report_.properties) {
+      if (!difference.empty()) {
+        property.obstacle = difference;
+        property.counterexample.reset();
+      }
       property.stop = report_.stop;
       if (!stored.empty() && longest->length_us >= seconds(600))
         property.long_deadline = longest->name;
@@ -567,9 +581,10 @@ class Verifier {
         property.obstacle = why_vacuous(exercised, property.place);
       }
     }
-    report_.saving_mattered = coverage.saving_mattered;
     report_.remarks = coverage.remarks;
-    if (node_stage_) node_stage_->run(report_);
+    for (const auto& remark : variations_->coverage().remarks) {
+      if (remark.first == Remark::reused_key) report_.remarks.insert(remark);
+    }
     std::erase_if(report_.properties,
                   [&](const VerifiedProperty& one) { return !is_reported(one); });
   }
@@ -588,9 +603,9 @@ class Verifier {
   std::uint64_t runs_at_last_news_ = 0;
   bool finds_nothing_new_ = false;
   std::optional<fuzz::SingleFaultStage> single_faults_;
-  std::optional<NodeStage> node_stage_;
   fuzz::CheckProbe timed_probe_;
   fuzz::CheckProbe untimed_probe_;
+  fuzz::CheckProbe replay_probe_;  // for the runs that belong to no search
   std::uint64_t lead_steps_ = 0;
   bool has_other_choices_ = false;
   Account simulation_;  // the single faults and the random runs
@@ -601,6 +616,27 @@ class Verifier {
   Account untimed_{.free_work = head_start_work};
   std::optional<Account> simplifying_since_;
 };
+
+// Verifies the scenario again, and spends at least half of the time limit on that.
+Result<VerifyReport> verify_as_in_node(Scenario scenario, const VerifyRequest& request,
+                                       SearchControl control, const OnVerifyProgress& on_progress) {
+  if (on_progress) on_progress({});  // withdraws the violations that have been reported
+  if (const std::optional<std::int64_t> limit_ms = control.deadline_ms)
+    control.deadline_ms = std::max(*limit_ms, control.elapsed_ms() + *limit_ms / 2);
+  add_node_semantics(scenario.setup.defaults);
+  Result<VerifyReport> result = verify_scenario(scenario, request, control, on_progress);
+  if (!result) return result;
+  VerifyReport& report = result.value();
+  report.has_node_semantics = true;
+  const auto simplify = [&](VerifiedProperty& property) {
+    drop_unneeded_node_semantics(property, scenario, explain_options(request));
+  };
+  std::for_each(report.properties.begin(), report.properties.end(), simplify);
+  for (TriedVariation& variation : report.variations) {
+    if (variation.violated) simplify(*variation.violated);
+  }
+  return result;
+}
 
 }  // namespace
 
@@ -632,7 +668,12 @@ Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyReque
   if (!properties) return properties.failure();
   Scenario trimmed = scenario;
   trimmed.setup = check::without_late_entries(verified_setup(scenario.setup));
-  return Verifier(trimmed, request, control, on_progress, std::move(properties).value()).run();
+  std::optional<Verifier> verifier;
+  verifier.emplace(trimmed, request, control, on_progress, std::move(properties).value());
+  Result<VerifyReport> report = verifier->run();
+  if (!verifier->needs_node_semantics()) return report;
+  verifier.reset();  // frees the memory of its searches
+  return verify_as_in_node(scenario, request, control, on_progress);
 }
 
 }  // namespace netsplit

@@ -40,7 +40,7 @@ struct VerifyRequest {
   // If this is not 0, the time limit is only a guide. The search ends before it when nothing new
   // turns up, and continues up to this time until every single fault and variation has been tried.
   std::int64_t finishing_ms_max = 0;
-  bool must_finish = false;  // an unfinished verification counts as undecided
+  bool must_finish = false;  // the command line then allows any time for finishing
   FIELDS(properties, seed, runs_max, states_max, explains_every_message, file, forced_reductions,
          varied, is_robust, finishing_ms_max, must_finish)
 };
@@ -107,19 +107,19 @@ struct VerifyReport {
   std::string unsupported;    // why the timed check cannot explore this scenario; may be empty
   bool is_fruitless = false;  // no client operation succeeds in the scenario's own run
   bool is_refused = false;  // Netsplit cannot test the code, and the properties' obstacle says why
+  bool has_node_semantics = false;    // the searches needed those of core/base/node_semantics.h
   bool reached_memory_limit = false;  // a model checker did
   // Why the proofs were withdrawn. After the first time, the checks use no reductions.
   std::vector<Phrase> withdrawals;
   std::uint64_t audit_runs = 0;
   std::int64_t audit_ms = 0;  // 0 without a time limit, so that such a report is reproducible
   std::set<check::FailedPrecondition> failed_preconditions;
-  std::set<std::int64_t> saving_mattered;  // as in ScriptCoverage
   std::set<std::pair<Remark, std::string>> remarks;
   Stop stop{};
 
   bool may_have_proofs() const { return withdrawals.size() < 2; }
   RunVerdict verdict() const;
-  // The same, unless the request is robust or must finish.
+  // For the exit status: only a verification that is done is as expected.
   RunVerdict verdict(const VerifyRequest& request) const;
   bool lacks_single_faults() const;
   VerifyOutcome outcome() const;

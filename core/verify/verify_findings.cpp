@@ -12,7 +12,9 @@
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faulty_property.h"
 #include "core/run/script_bundle.h"
+#include "core/scenario/json_reader.h"
 #include "core/scenario/registry.h"
+#include "core/search/fuzz/long_run.h"
 #include "core/search/fuzz/shrink_finding.h"
 #include "core/verify/drivers/check_search.h"
 #include "core/verify/findings/fault_address.h"
@@ -216,6 +218,14 @@ bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexampl
                                {state.witness.why.substr(faulty_words.size())});
     return true;
   }
+  if (property.kind == PropertyKind::finally &&
+      fuzz::may_wait_for_time_of_day(*replay, property.place, control_)) {
+    property.may_wait_for_time_of_day = true;
+    property.obstacle = phrase(
+        "it stays false while the code keeps reading the clock, and may be waiting for a time of "
+        "day that is too far ahead; run that task on a timer, or shorten its period");
+    return true;
+  }
   Counterexample counterexample;
   counterexample.source = source;
   counterexample.injected = rules.injected_in(run);
@@ -286,6 +296,27 @@ void VerifyFindings::offer(VerifiedProperty& property, Proof proof) const {
   if (property.counterexample || !report_.may_have_proofs()) return;
   proof.has_one_workload = !scenario_.setup.workload.empty();
   if (!property.proof || proof.strength() > property.proof->strength()) property.proof = proof;
+}
+
+void drop_unneeded_node_semantics(VerifiedProperty& property, const Scenario& design,
+                                  const ExplainOptions& explain) {
+  if (!property.counterexample) return;
+  FoundScenario& found = property.counterexample->found;
+  Setup run = found.scenario.setup;
+  Json defaults = Json::parse(run.defaults);
+  defaults.erase("semantics");
+  run.defaults = defaults.empty() ? "" : compact_json(defaults);
+  Result<FoundScenario> sorted =
+      found_scenario(design, run, found.scenario.title, property.kind == PropertyKind::always);
+  if (!sorted) return;
+  const PropertyState& was = found.properties[property.place];
+  const PropertyState& now = sorted.value().properties[property.place];
+  if (now.standing != was.standing || now.first_us != was.first_us ||
+      now.witness.why != was.witness.why)
+    return;
+  found = std::move(sorted).value();
+  property.counterexample->explanation =
+      explain_run(*make_session(run).value(), property.name, explain);
 }
 
 }  // namespace netsplit

@@ -59,4 +59,9 @@ class VerifyFindings {
   std::set<const VerifiedProperty*> simplifiable_;
 };
 
+// Replaces a counterexample by the same run with sorted keys, if that has the same witness. The
+// inspector shows such a run more plainly. Requires: a counterexample has the semantics of Node.js.
+void drop_unneeded_node_semantics(VerifiedProperty& property, const Scenario& design,
+                                  const ExplainOptions& explain);
+
 }  // namespace netsplit

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <memory>
 #include <string_view>
 #include <utility>
 
@@ -71,12 +72,6 @@ std::map<CallOutcome, bool> outcomes_of(const fuzz::ScriptCoverage::Call& call,
   return outcomes;
 }
 
-// A saved array, Map or Set comes back as a copy, which is not identical to the constant that it
-// was in Node.js. core/script/interpreter/mistakes.cpp reports both halves of this condition.
-bool may_have_compared_saved_constant(const fuzz::ScriptCoverage& coverage) {
-  return coverage.constant_saved && coverage.constant_compared;
-}
-
 // Without requests, a protocol may still do all its work by itself, as in a leader election.
 bool needs_request(const Exercised& exercised, std::string_view property) {
   if (!lacks_requests(exercised.scenario.setup)) return false;
@@ -120,6 +115,17 @@ bool all_clients_failed(const Exercised& exercised) {
   }
   return parts_where(exercised, &DesignInfo::Part::is_client).size() >
          parts_where(exercised, &DesignInfo::Part::may_always_fail).size();
+}
+
+bool no_call_gets_response(const Session& initial) {
+  constexpr std::uint64_t own_run_steps_max = 20'000;
+  const std::unique_ptr<Session> run = initial.clone();
+  while (run->steps() < own_run_steps_max && run->step_unrecorded()) {
+  }
+  const std::vector<OperationRecord> calls = run->history();
+  return !calls.empty() && std::all_of(calls.begin(), calls.end(), [](const OperationRecord& call) {
+    return call.outcome == Outcome::pending || call.outcome == Outcome::unknown;
+  });
 }
 
 }  // namespace
@@ -200,17 +206,34 @@ std::vector<TriedCall> tried_calls(const Exercised& exercised) {
   return calls;
 }
 
+Phrase difference_from_node(const Exercised& exercised) {
+  const fuzz::ScriptCoverage& coverage = exercised.coverage;
+  if (!coverage.node_differences.empty()) {
+    const auto& [offset, warning] = *coverage.node_differences.begin();
+    return phrase(
+        "Node.js would run {} differently: {}",
+        {line_phrase(exercised.scenario.setup, offset), supplied(explain::printable(warning))});
+  }
+  // A saved array, Map or Set comes back as a copy, which is not identical to the constant that it
+  // was in Node.js. core/script/interpreter/mistakes.cpp reports both halves of this condition.
+  if (!coverage.constant_saved || !coverage.constant_compared) return {};
+  return phrase(
+      "the code compares a constant array, Map or Set by identity, which a field does not "
+      "preserve; see the warning");
+}
+
 Phrase why_vacuous(const Exercised& exercised, std::size_t property) {
   const std::string_view name = exercised.initial.properties()[property].name;
   if (name == "no_fault") return {};
-  if (may_have_compared_saved_constant(exercised.coverage)) {
-    return phrase(
-        "the code compares a constant array, Map or Set by identity, which a field does not "
-        "preserve; see the warning");
-  }
+  if (Phrase difference = difference_from_node(exercised); !difference.empty()) return difference;
   if (needs_request(exercised, name))
     return phrase("no request was made; add one to the scenario's schedule");
   if (all_clients_failed(exercised)) {
+    if (no_call_gets_response(exercised.initial)) {
+      return phrase(
+          "no call of a client gets a response, even without faults; look for a loop or a wait "
+          "that never ends, or for a timeout that is too short");
+    }
     return phrase(
         "no call of a client succeeded in any run; check the design's initial data and timeouts, "
         "or set {} if that is intended",

@@ -49,6 +49,8 @@ Phrase line_phrase(const Setup& setup, std::int64_t offset);
 
 // In the order of the source.
 std::vector<TriedCall> tried_calls(const Exercised& exercised);
+// Why the runs may not be those of the code as it is written; otherwise empty.
+Phrase difference_from_node(const Exercised& exercised);
 // Why the property with this index had nothing to check, and what to change; otherwise empty.
 Phrase why_vacuous(const Exercised& exercised, std::size_t property);
 

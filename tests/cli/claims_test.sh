@@ -22,20 +22,20 @@ edit() {
 }
 
 # A call races with each deadline, and the right fix passes.
-answers 0 "Not done: correct only as written" seat-hold.js --runs 200
+answers 3 "Not done: correct only as written" seat-hold.js --runs 200
 [ "$(grep -c '^[!✓~·] sold' out)" = 1 ] || fail "the property has one mark"
 grep -q 'in one atomic step.*state that' out || fail "the fix comes before the narrower workload"
 edit seat-hold.js 's/db.update("seats", 1, /db.update("seats", { id: 1, state: "held" }, /'
 answers 0 "Done: proved" edited.js --runs 1000 --verbose
 omits "every start time"
-answers 0 "Not done: correct only as written, because resets fails with a call that races with the 1h expiry" call-at-expiry.js --runs 200
+answers 3 "Not done: correct only as written, because resets fails with a call that races with the 1h expiry" call-at-expiry.js --runs 200
 prints 'cache.increment("hits", 1) → 1'
 answers 1 "Broken: kept is violated" during-migration.js --runs 200
 answers 1 "Broken: the code throws an error" throws-later.js --runs 200
 prints "line 3"
 
 # A lease expires only under a fault, and a renewal moves that deadline.
-answers 0 "Not done: correct only as written" renewed-lease.js --runs 3000
+answers 3 "Not done: correct only as written" renewed-lease.js --runs 3000
 edit renewed-lease.js 's/n\])/n], { ifMatch: old.etag })/'
 answers 0 "Done: proved" edited.js --runs 3000
 prints "other workloads were only sampled"
@@ -44,14 +44,14 @@ prints "other workloads were only sampled"
 answers 1 "Broken: one_answer is violated" stored-deadline.js --runs 200
 prints "It takes one fault"
 edit stored-deadline.js 's/const isLate = .*/const isLate = this.disk.decided[n] ??= Date.now() - this.disk.openedAt > OFFER_MS;/'
-expect 0 verify edited.js --runs 200 --verbose
+expect unfinished verify edited.js --runs 200 --verbose
 prints "a call that races with the 30min deadline in line"
 edit stored-deadline.js 's/30 \* 60_000/72 * 3600e3/'
 answers 1 "Broken" edited.js --runs 200
 edit stored-deadline.js 's/30 \* 60_000/1800/; s/Date.now()/Math.floor(Date.now() \/ 1000)/'
 answers 1 "Broken" edited.js --runs 200
 edit stored-deadline.js 's/30 \* 60_000/30 * 86400e3/'
-answers 0 "Not finished: no run has tried a call near the 720h deadline in line 10" edited.js --runs 200
+answers 3 "Not finished: no run has tried a call near the 720h deadline in line 10" edited.js --runs 200
 omits "--finish"
 
 # A node that empties its inbox after a pause is not in a loop.
@@ -67,7 +67,7 @@ answers 3 "Not tested: released" edited.js --runs 20
 prints "shorten the 10h deadline in line 5"
 edit slow-reaper.js 's/^ *ctx.every("4s".*//; s/"12h"/"1s"/'
 expect 0 verify edited.js --runs 20
-expect 0 verify nightly-twice.js --runs 20 --verbose
+expect unfinished verify nightly-twice.js --runs 20 --verbose
 omits "Also passed    a wait"
 
 # A pass names the deadline that it relies on.
@@ -78,38 +78,28 @@ answers 0 "Done: proved" ttl-heals-silently.js --runs 1000
 prints "fresh can stay false until the 24h expiry in cache"
 
 # The command that an unfinished search names does finish it, and it finds what one pause can do.
-answers 0 "Not finished: at least" one-pause-missed.js --runs 60
+answers 3 "Not finished: at least" one-pause-missed.js --runs 60
 prints "to finish, run netsplit verify one-pause-missed.js --finish"
-answers 3 "Not finished" one-pause-missed.js --runs 60 --finish
 answers 1 "Broken: summary_sent is violated" one-pause-missed.js --finish
 prints "It takes one fault"
 
 # Idioms of JavaScript and SQL.
 answers 1 "Broken: once is violated" setinterval-advice.js --runs 200
 edit setinterval-advice.js 's/MODE = 0/MODE = 1/'
-expect 0 verify edited.js --runs 50
+expect unfinished verify edited.js --runs 50
 answers 0 "Done: proved" promise-any.js --runs 1000
 answers 0 "Done: proved" uuid-order.js --runs 1000
 prints "but read the gaps below"
 prints "random UUIDs"
-answers 0 "Done: proved" map-in-property.js --runs 200
-prints "but read the gaps below"
-prints "authorized_first fails if it sees the keys"
-edit map-in-property.js 's/entries.keys()\]/&.sort()/'
-answers 0 "Done: proved" edited.js --runs 200
-omits "Sorted keys"
-edit map-in-property.js 's/!== "authorize"/!== "capture"/'
-expect 1 verify edited.js --runs 50
-prints "In Node.js, the same schedule does not violate the property"
 for design in one-instance no-offset; do
-  answers 0 "Not tested: the code threw no error" "$design.js" --runs 50
+  answers 3 "Not tested: the code threw no error" "$design.js" --runs 50
 done
 edit one-instance.js 's/"pod1"/"pod3"/'
 answers 1 "Broken: the code throws an error" edited.js --runs 50
 prints "there is no node pod3: expected deploy, pod1, pod2"
 
 # Date.now() starts at a realistic date, except in a file or link from before the key start_date.
-expect 0 verify date-zero.js --runs 200
+expect unfinished verify date-zero.js --runs 200
 [ ! -s err ] || fail "a difference of two readings gets no warning"
 edit date-zero.js 's/email: Email }/&, { startDate: 0 }/'
 expect 1 verify edited.js --runs 200 --out zero.json

@@ -11,14 +11,14 @@ incident() {
     expect 1 verify "$1.js" --set "fix=$fix" --property "$2" --runs 1500
     prints "✗ $2 ("
   done
-  expect 0 verify "$1.js" --set "fix=$4" --property "$2" --runs "${6:-1500}" --strict --verbose
+  expect "${status:-0}" verify "$1.js" --set "fix=$4" --property "$2" --runs "${6:-1500}" --strict --verbose
   prints ": $5"
 }
 covered='holds in every run with up to'
 proved='holds in every run with any number of faults'
 incident recharge charged_at_most_once flag key "$proved"
 incident stock never_oversold transaction condition "$proved"
-incident mailing mailed_at_most_once extend key "$covered"
+status=3 incident mailing mailed_at_most_once extend key "$covered"
 incident offsets every_image_is_resized retry batch "$covered"
 incident early_job every_collection_has_its_item after upsert "$covered" 4000
 incident webhooks same_status check fetch "$covered" 300
@@ -39,7 +39,7 @@ export class A { static requests = { go: {} }; n = 0; async go(ctx) { await ctx.
 export const always = { positive: { holds: (world) => world.first(A).n >= 0 } };
 END
 expect 3 verify idle.js --runs 100
-prints 'not tested: no request was made'
+prints 'because no request was made'
 
 # A link contains the imported files, and a script that lacks one says where it is imported.
 mkdir split

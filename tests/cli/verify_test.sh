@@ -96,11 +96,11 @@ expect 1 verify spins.js --runs 100
 prints "done: not tested: a handler fails"
 sed '/script:/d' dns-enactor.js >idle.js
 expect 3 verify idle.js --runs 100
-prints "not tested: no request was made"
+prints "because no request was made"
 expect 3 check idle.js
 sed 's/d\.plans\.has/d.plan.has/' dns-enactor.js >throws.js
 expect 3 verify throws.js --runs 100
-prints "not tested: the property cannot be evaluated"
+prints "because the property cannot be evaluated"
 expect 3 verify lock-fenced --runs 1 --property all_answered
 
 {
@@ -125,7 +125,7 @@ prints '"seed": 3'
 expect 1 verify others.js --runs 100 --junit report.xml --out test.json --regression
 grep -q '<failure message="violated: lost"' report.xml || fail "JUnit names the violation"
 expect 1 run test.json --quiet
-expect 0 verify lock-gc-pause --runs 100
+expect unfinished verify lock-gc-pause --runs 100
 prints "violated, as expected"
 expect 2 verify others.js --property kep
 notes 'did you mean "kept"'

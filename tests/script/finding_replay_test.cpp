@@ -98,6 +98,15 @@ std::string outcome_of(const Found& found, const std::string& edited) {
   return result.reason.english();
 }
 
+TEST_CASE("replay: an edit is judged with the order of keys that verify uses") {
+  const std::string wrong = corpus_file("../idioms/map-in-property");
+  const std::string right = replaced(wrong, "!== \"authorize\"", "!== \"capture\"");
+  const std::string always_wrong = replaced(wrong, "!== \"authorize\"", "!== \"neither\"");
+  CHECK(outcome_of(finding_in(wrong), wrong) == "fails authorized_first");
+  CHECK(outcome_of(finding_in(wrong), right) == "passes");
+  CHECK(outcome_of(finding_in(always_wrong), right) == "passes");
+}
+
 const std::string shop = R"(
 import { Cache, Client, Payments, atMostOnce, design } from "netsplit/parts";
 export class Shop {

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/node_semantics.h"
 #include "core/script/engine/script_session.h"
 
 namespace netsplit::script {
@@ -21,7 +22,9 @@ Setup reference_setup(Setup setup, std::string_view key) {
     key.remove_prefix(std::min(word.size() + 1, key.size()));
     return word;
   };
+  const bool is_like_node = has_node_semantics(setup.defaults);
   setup.defaults = std::string(reference_default).append(take_word()).append("\"}");
+  if (is_like_node) add_node_semantics(setup.defaults);
   for (Time at_us = milliseconds(100); !key.empty(); at_us += request_distance_us) {
     const std::string_view pair = take_word();
     NodeId node = nobody;

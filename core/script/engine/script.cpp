@@ -185,8 +185,7 @@ Script::Script(std::string source, Declaration declaration)
 std::vector<std::string> Script::warnings(const Setup& setup) const {
   if (warnings_.saving_may_matter || declaration_.design.has_shared_initial_state) {
     std::call_once(compared_with_node_, [&] {
-      for (const auto& [offset, text] :
-           fuzz::compare_with_node(setup, checked_.session).warnings()) {
+      for (const auto& [offset, text] : fuzz::compare_with_node(setup, checked_.session)) {
         const BundlePlace place = place_in_bundle(source_, offset);
         warnings_.add({place.bundle_line, place.column, text,
                        place.file.empty() ? "" : place.file + ":" + std::to_string(place.line)});

@@ -153,7 +153,6 @@ void Accesses::handle(const QuickjsAccess& access) {
     case QUICKJS_ITERATION:
       if (saving_may_matter_ || !has_insertion_order(machine_, access.object)) return;
       if (!machine_.has_node_semantics) return note_saving_may_matter();
-      if (machine_.handler == nullptr) return;
       if (std::string text = order_warning(machine_, self_, access.object); !text.empty())
         report(Observation::Kind::saving_mattered, std::move(text));
       return;

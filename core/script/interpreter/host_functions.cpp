@@ -64,7 +64,7 @@ JSValue note_remark(JSContext* context, JSValueConst, int, JSValueConst* given, 
   Machine& machine = Machine::of(context);
   Observation remark{Observation::Kind::remark, nobody, 0, 0, machine.text(given[1])};
   JS_ToInt64(context, &remark.number, given[0]);
-  if (machine.view != nullptr) machine.view->observe(remark);
+  machine.mistakes.observe(remark);
   return JS_UNDEFINED;
 }
 

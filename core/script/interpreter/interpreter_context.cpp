@@ -89,11 +89,11 @@ std::optional<Event> event_of(Machine& machine, int count, JSValueConst* given, 
                                       ": name its fields, as in {value: 1}");
     return std::nullopt;
   }
-  // Two timers are the same if their bytes are.
-  const PackedValues::KeepScope scope(
-      machine.values(), is_message ? PackedValues::Kept::everything : PackedValues::Kept::nothing);
-  if (!machine.values().write_group(given[1], Place{nullptr, name, -1}, event.content.bytes))
-    return std::nullopt;
+  const Place place{nullptr, name, -1};
+  const bool is_written = is_message
+                              ? machine.values().write_group(given[1], place, event.content.bytes)
+                              : machine.values().write_timer(given[1], place, event.content.bytes);
+  if (!is_written) return std::nullopt;
   return event;
 }
 

@@ -6,8 +6,8 @@
 
 #include "core/base/inspect.h"
 #include "core/base/names.h"
+#include "core/base/node_semantics.h"
 #include "core/run/changed_defaults.h"
-#include "core/run/node_semantics.h"
 #include "core/script/embedded_texts.h"
 #include "core/script/interpreter/async_handlers.h"
 #include "core/script/interpreter/calls.h"
@@ -73,8 +73,7 @@ Machine::Machine(std::string_view source)
   changed_defaults = given.defaults;
   const Result<std::int64_t> date_ms = parse_integer(given.start_date, 0, start_date_max_ms);
   start_date_ms = date_ms ? date_ms.value() : usual_start_date_ms;
-  has_node_semantics = netsplit::has_node_semantics(given.code);
-  properties_see_insertion_order = given.code.ends_with(node_properties_line);
+  has_node_semantics = netsplit::has_node_semantics(given.defaults);
   project = project_line(source, "project");
   if (!project.empty()) {
     process = Process::of(project_line(source, "process"));
@@ -242,7 +241,7 @@ bool Machine::end_call(bool succeeded) {
   const QuickjsChange change =
       is_loaded() ? quickjs_restore_variables(context_, variables_) : QUICKJS_UNCHANGED;
   if (quickjs_take_unsupported_power() != 0 && succeeded) {
-    mistakes.note(
+    mistakes.note_difference(
         "a power is NaN here unless its exponent is 0.5 or an integer up to 4096, because other "
         "powers differ between machines: use an integer exponent");
   }

@@ -204,11 +204,10 @@ class Machine {
   std::shared_ptr<Process> process;
   std::unordered_map<std::string, std::string> remembered;  // by netsplitHost.remembered
   std::int64_t start_date_ms = 0;
-  bool has_node_semantics = false;  // see core/run/node_semantics.h
-  bool properties_see_insertion_order = false;
-  bool mentions_author = false;  // the source may read who established a fact, or when
-  bool read_untracked = false;   // this call has read a value that a model checker does not have
-  bool may_rank_times = false;   // in a model checker, the times of operations are ranks
+  bool has_node_semantics = false;  // see core/base/node_semantics.h
+  bool mentions_author = false;     // the source may read who established a fact, or when
+  bool read_untracked = false;      // this call has read a value that a model checker does not have
+  bool may_rank_times = false;      // in a model checker, the times of operations are ranks
 
   // What properties have seen of a node, while its bytes are the same.
   struct Seen {

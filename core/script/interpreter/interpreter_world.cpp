@@ -253,27 +253,11 @@ JSValue of_world(JSContext* context, JSValueConst, int, JSValueConst*, int of) {
   return JS_UNDEFINED;
 }
 
-// The state in the documented order.
-std::string as_usually_saved(Machine& machine, const Role& role, const Node& node) {
-  const Owned object = machine.object_of(role, node.content.bytes, JS_UNDEFINED);
-  const PackedValues::KeepScope scope(machine.values(), PackedValues::Kept::nothing);
-  PackedValues::StateNotes notes;
-  std::string bytes;
-  if (!object.failed() && machine.values().write_state(object.get(), true, {}, bytes, notes))
-    return bytes;
-  machine.fault();  // clears the exception
-  return {};
-}
-
 Owned seen_anew(Machine& machine, const Node& node, NodeId id, CollectionCache* cache = nullptr) {
   JSContext* context = machine.context();
   const Role& role = machine.roles.at(node.kind);
-  const bool must_sort = machine.has_node_semantics && !machine.properties_see_insertion_order;
-  const std::string sorted = must_sort ? as_usually_saved(machine, role, node) : "";
   machine.values().fixed = true;
-  Owned object = sorted.empty()
-                     ? machine.object_of(role, node.content.bytes, role.view.get(), cache)
-                     : machine.object_of(role, sorted, role.view.get());
+  Owned object = machine.object_of(role, node.content.bytes, role.view.get(), cache);
   machine.values().fixed = false;
   if (object.failed()) return object;
   JS_DefinePropertyValueStr(context, object.get(), "node", machine.node(id), 0);

@@ -50,6 +50,12 @@ void Mistakes::add_natives(JSValueConst native) {
                           machine.mistakes.note(machine.text(given[0]));
                           return JS_UNDEFINED;
                         });
+  machine_.add_function(native, "difference", 1,
+                        [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                          Machine& machine = Machine::of(context);
+                          machine.mistakes.note_difference(machine.text(given[0]));
+                          return JS_UNDEFINED;
+                        });
   machine_.add_function(native, "simplification", 1,
                         [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
                           Machine& machine = Machine::of(context);
@@ -132,10 +138,31 @@ void Mistakes::note(const std::string& text) {
   const Role* role = machine_.running_role;
   if (line == 0 && role != nullptr && !role->is_own) return;
   if (machine_.is_loaded() && !is_new("note " + std::to_string(line) + text)) return;
+  warn_once(at_line(line, column, text));
+}
+
+Fault Mistakes::at_line(int line, int column, const std::string& text) const {
   const SourceText& source = machine_.source();
-  if (line > 0)
-    return warn_once(source.fault_at(source.word_at(source.offset_of(line, column), {}), text));
-  warn_once(role != nullptr ? source.fault_at_member(role->name, {}, text) : Fault{0, 0, text});
+  if (line > 0) return source.fault_at(source.word_at(source.offset_of(line, column), {}), text);
+  const Role* role = machine_.running_role;
+  return role != nullptr ? source.fault_at_member(role->name, {}, text) : Fault{0, 0, text};
+}
+
+void Mistakes::note_difference(const std::string& text) {
+  int column = 0;
+  const int line = quickjs_calling_line(machine_.context(), &column);
+  const Role* role = machine_.running_role;
+  if (line > 0 || role == nullptr || role->is_own) warn_of_difference(at_line(line, column, text));
+}
+
+void Mistakes::warn_of_difference(const Fault& warning) {
+  warn_once(warning);
+  const std::size_t offset = machine_.source().offset_of(warning.line, warning.column);
+  const Observation difference{.kind = Observation::Kind::differs_from_node,
+                               .value = static_cast<std::int64_t>(offset),
+                               .text = warning.text};
+  observe(difference);
+  if (machine_.view == nullptr) difference_ = difference;  // a caption is no part of the run
 }
 
 Fault Mistakes::at_function(JSValueConst function, std::string text) const {
@@ -189,6 +216,7 @@ void Mistakes::find_in_declaration() {
 }
 
 void Mistakes::note_event(const Role& role, const Happening& happening) {
+  if (difference_) observe(*difference_);
   if (role.is_own || happening.kind != Happening::Kind::message || !is_new("sent " + role.name))
     return;
   const Owned options = machine_.field(role.constructor.get(), "options");
@@ -243,22 +271,22 @@ void Mistakes::note_loss(const Role& role, const PackedValues::Loss& loss) {
   if (loss.kind == Loss::negative_zero) {
     const std::optional<std::size_t> use = use_of_zero_sign(source, loss.name);
     if (!use) return;
-    return warn_once(source.fault_at(
+    return warn_of_difference(source.fault_at(
         *use, "this can tell -0 from 0, but " + loss.path +
                   " is -0 and becomes 0 when it is saved: keep the sign in another field"));
   }
   const std::string_view inside = std::string_view(loss.path).substr(role.name.size() + 1);
   const std::string text =
       loss.kind == Loss::extras ? extras_warning(loss.extra) : changed_constant_words;
-  warn_once(source.fault_at_member(role.name, inside.substr(0, inside.find_first_of(".[")),
-                                   loss.path + text));
+  warn_of_difference(source.fault_at_member(role.name, inside.substr(0, inside.find_first_of(".[")),
+                                            loss.path + text));
 }
 
 void Mistakes::note_deleted_fields(const Role& role, JSValueConst self) {
   for (const Role::Field& field : role.fields) {
     if (!JS_IsUndefined(quickjs_own(self, field.name))) continue;
     const std::string name = machine_.names().of(field.name).text;
-    warn_once(machine_.source().fault_at_member(
+    warn_of_difference(machine_.source().fault_at_member(
         role.name, name,
         role.name + "." + name + " is deleted, but gets its initial value again when the " +
             "handler ends or awaits: set it to null"));

@@ -37,6 +37,8 @@ class Mistakes {
   // Warns at the script's innermost running line, or else at the running role's class. The code of
   // a part alone gets no warning.
   void note(const std::string& text);
+  // The same, for code whose result differs from that in Node.js, which voids every verdict.
+  void note_difference(const std::string& text);
   // Warns when a queue gets its first request, if the script cannot delete a message.
   void note_event(const Role& role, const Happening& happening);
   void note_unhandled(const Role& role, const Happening& happening);
@@ -45,15 +47,18 @@ class Mistakes {
   void note_false_from(std::size_t property);
   void note_hidden_field(const std::string& message, const std::string& field);
   void note_print_outside_handler(std::string_view stack);
+  // Reports to the running handler or property, if there is one.
+  void observe(const Observation& observation);
 
  private:
   // True only the first time, and only in a call whose warnings reach the engine.
   bool is_new(std::string key);
   // Reports each warning once, also while the script is loading.
   void warn_once(const Fault& warning);
+  void warn_of_difference(const Fault& warning);
+  Fault at_line(int line, int column, const std::string& text) const;
   void note_lost_identity();
   void note_loss(const Role& role, const PackedValues::Loss& loss);
-  void observe(const Observation& observation);
   void note_equal_contents(JSValueConst a, JSValueConst b);
   void warn_at(JSValueConst function, std::string text);
   void warn_at_word(std::string_view stack, const std::string& word, std::string text);
@@ -69,6 +74,8 @@ class Mistakes {
   std::optional<std::set<std::string, std::less<>>> written_fields_;
   std::set<std::string, std::less<>> noted_losses_;
   bool has_constant_in_initial_state_ = false;  // an array, a Map or a Set
+  // Every later handler reports this again, because no search may have been listening.
+  std::optional<Observation> difference_;
 };
 
 }  // namespace netsplit::script

@@ -188,6 +188,7 @@
         runtime.network.default_timeout = native.microseconds(value);
         continue;
       }
+      if (key === "semantics" && value === "node") continue;  // the interpreter has applied it
       if (key === "referenceRun") {
         make_reference_run(value);
         continue;

@@ -112,12 +112,14 @@
   /** @type {(this: string, other: string, ...locale: any[]) => number} */
   String.prototype.localeCompare = function (other, ...locale) {
     if (locale.length > 0 || /[^a-z0-9 -]/.test(`${this}${other}`))
-      native.note("localeCompare ignores locales here, and orders by character code: use < and >");
+      native.difference("localeCompare ignores locales and orders by character code: use < and >");
     return localeCompare.call(this, other);
   };
   Object.defineProperty(Number.prototype, "toLocaleString", {
     value() {
-      native.note("toLocaleString ignores locales here: use String(number)");
+      // A property only formats its witness with this.
+      const note = native.isInHandler() ? native.difference : native.note;
+      note("toLocaleString ignores locales here: use String(number)");
       return String(this);
     },
   });

@@ -93,10 +93,11 @@ bool has_insertion_order(Machine& machine, JSValueConst collection) {
 
 std::string order_warning(Machine& machine, JSValueConst self, JSValueConst iterated) {
   if (is_in_saved_order(machine, iterated)) return {};
-  const std::vector<std::string> paths = paths_to(machine, self, iterated);
+  std::vector<std::string> paths;
+  if (machine.handler != nullptr) paths = paths_to(machine, self, iterated);
   return "this depends on the order of " + (paths.empty() ? "these keys" : paths.front()) +
-         ". Node.js keeps the order of insertion, but Netsplit sorts the keys in states and "
-         "messages: keep the keys in an array, or sort them here";
+         ". Node.js and verify keep the order of insertion, but this run sorts the keys in states "
+         "and messages: keep the keys in an array, or sort them here";
 }
 
 std::string sharing_warning(Machine& machine, JSValueConst self, JSValueConst written) {

@@ -6,8 +6,11 @@
 #include <utility>
 
 #include "core/run/generator_switch.h"
+#include "core/run/script_bundle.h"
+#include "core/run/script_tokens.h"
 #include "core/sim/activity/activity.h"
 #include "core/sim/activity/repetition.h"
+#include "core/sim/clock_reads.h"
 #include "core/sim/world_base.h"
 
 namespace netsplit::fuzz {
@@ -20,6 +23,11 @@ constexpr std::int64_t long_run_time_divisor = 10;  // its share of a time limit
 
 constexpr std::uint64_t forecast_test_steps_max = 120'000;
 constexpr Time first_leap_us = seconds(600);
+
+constexpr Time calendar_leap_us = seconds(1'200);
+constexpr int calendar_leaps = 8 * 24 * 3;  // more than a week
+constexpr int settling_leaps = 4;           // until every loop has seen that time has leapt
+constexpr std::uint64_t calendar_steps_max = 40'000;
 
 // A budget is stated for a run of the scenario's length, so a longer run must not judge it.
 RunJudge judge_without_budgets(const RunJudge& judge) {
@@ -66,6 +74,14 @@ bool may_skip_to(const Session& run, Time due_us, Time observed_us) {
     });
   }
   return is_safe;
+}
+
+bool has_remainder_operator(const Setup& setup) {
+  const SourceTokens tokens(readable_code(*setup.code.text));
+  for (TokenIndex i = 0; i < tokens.size(); ++i) {
+    if (tokens.is(i, {"%"})) return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -133,6 +149,39 @@ std::optional<Finding> forecast_violation(const Session& run, const RunJudge& ju
                        std::min(repetition.next_change_us(*ahead), 2 * now_us + first_leap_us));
   }
   return std::nullopt;
+}
+
+// The leaps visit every hour of a week. They can miss a shorter period, but a script has no Date
+// objects, so it finds the minute of the day with a remainder.
+bool may_wait_for_time_of_day(const Session& run, std::size_t property,
+                              const SearchControl& control) {
+  if (run.setup().protocol != script_protocol || run.setup().manual ||
+      run.ending() == Ending::quiet)
+    return false;
+  const std::unique_ptr<Session> ahead = run.clone();
+  check::Repetition repetition;
+  std::optional<std::uint64_t> settled_reads;
+  for (int leaps = 0; leaps < calendar_leaps;) {
+    ahead->set_until(ahead->now_us() + hours(24 * 8));
+    if (ahead->steps() > run.steps() + calendar_steps_max ||
+        control.should_stop_at(ahead->steps()) || !ahead->step_unrecorded())
+      break;
+    if (!repetition.observe(*ahead)) continue;
+    if (repetition.repeats_forever(*ahead)) return false;
+    const std::unique_ptr<Session> ended = ahead->clone();
+    ended->set_until(ahead->now_us());  // liveness is evaluated at the end of a run
+    ended->step_unrecorded();
+    // An early recovery means that a leap has expired a deadline which the loops keep renewing.
+    if (ended->properties()[property].standing == PropertyStatus::holds)
+      return settled_reads.has_value();
+    const Time leap_end_us = ahead->now_us() + calendar_leap_us;
+    const Time change_us = repetition.next_change_us(*ahead);
+    if (change_us > leap_end_us && ++leaps == settling_leaps)
+      settled_reads = clock_reads_of(*ahead);
+    repetition.skip_to(*ahead, std::min(change_us, leap_end_us));
+  }
+  return clock_reads_of(*ahead) > settled_reads.value_or(*clock_reads_of(run)) &&
+         has_remainder_operator(run.setup());
 }
 
 JudgedRun test_forecast(const Session& initial, const Finding& forecast, const RunJudge& judge,

@@ -2,6 +2,7 @@
 // their last fault, so they miss what a janitor or a `ttl` does much later.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 
@@ -24,6 +25,11 @@ std::optional<LateViolation> find_late_violation(const Session& initial, const R
 // leap can expire a deadline that the loops would have renewed, so the result is only a forecast.
 std::optional<Finding> forecast_violation(const Session& run, const RunJudge& judge,
                                           const SearchControl& control, std::uint64_t& steps);
+
+// Whether a script that seems stuck may act later, in a period of the day or the week that the
+// ordinary run cannot reach. Requires: the run has ended, and violates this liveness property.
+bool may_wait_for_time_of_day(const Session& run, std::size_t property,
+                              const SearchControl& control);
 
 // Simulates the forecast's run without leaps. The result is not `complete` if that takes too long.
 JudgedRun test_forecast(const Session& initial, const Finding& forecast, const RunJudge& judge,

@@ -4,9 +4,9 @@
 #include <map>
 #include <vector>
 
+#include "core/base/node_semantics.h"
 #include "core/explain/design_source.h"
 #include "core/run/faulty_property.h"
-#include "core/run/node_semantics.h"
 #include "core/search/check/visible_data.h"
 #include "core/search/threads/probe.h"
 
@@ -32,10 +32,10 @@ class RecordedRun final : public Probe {
   };
 
   // Recording each step costs more than the run itself.
-  RecordedRun(Session& run, bool records_steps, const SearchControl& control) : run_(run) {
+  RecordedRun(Session& run, bool records_steps) : run_(run) {
     const ProbeScope scope(this);
     while (run.steps() < compared_steps_max && handler_error(run.properties()) == nullptr &&
-           !control.should_stop_at(run.steps()) && run.step_unrecorded()) {
+           run.step_unrecorded()) {
       if (records_steps) steps.push_back(current_step());
     }
     for (const PropertyState& state : run.properties())
@@ -87,25 +87,20 @@ class RecordedRun final : public Probe {
 
 }  // namespace
 
-std::set<NodeWarning> NodeComparison::warnings() const {
-  std::set<NodeWarning> all = changed_constants;
-  if (has_other_outcome) all.insert(causes.begin(), causes.end());
-  return all;
-}
-
-NodeComparison compare_with_node(const Setup& setup, const check::MakeSession& make_session,
-                                 const SearchControl& control) {
+std::set<NodeWarning> compare_with_node(const Setup& setup,
+                                        const check::MakeSession& make_session) {
+  Setup in_node = setup;
+  add_node_semantics(in_node.defaults);
   const auto usual_start = make_session(setup);
-  const auto node_start = make_session(with_node_semantics(setup));
+  const auto node_start = make_session(in_node);
   if (!usual_start || !node_start) return {};
   const auto record = [&](const Session& start, bool records_steps) {
-    return RecordedRun(*start.clone(), records_steps, control);
+    return RecordedRun(*start.clone(), records_steps);
   };
   const RecordedRun first = record(*node_start.value(), false);
-  NodeComparison comparison{false, {}, first.constants};
-  if (first.uses.empty()) return comparison;
-  comparison.causes = first.uses.begin()->second;
-  if (first.outcome == record(*usual_start.value(), false).outcome) return comparison;
+  std::set<NodeWarning> warnings = first.constants;
+  if (first.uses.empty() || first.outcome == record(*usual_start.value(), false).outcome)
+    return warnings;
 
   const RecordedRun node = record(*node_start.value(), true);
   const RecordedRun usual = record(*usual_start.value(), true);
@@ -116,8 +111,7 @@ NodeComparison compare_with_node(const Setup& setup, const check::MakeSession& m
   const bool are_sends_swapped = one != node.steps.end() && other != usual.steps.end() &&
                                  one->data == other->data && one->messages == other->messages;
   const bool has_other_verdict = node.verdicts != usual.verdicts && !has_random_links(setup);
-  comparison.has_other_outcome =
-      (!are_sends_swapped || has_other_verdict) && !control.should_stop();
+  if (are_sends_swapped && !has_other_verdict) return warnings;
 
   std::size_t apart = std::min(node.steps.size(), usual.steps.size());
   while (apart > 0 && (node.steps[apart - 1].data != usual.steps[apart - 1].data ||
@@ -125,8 +119,8 @@ NodeComparison compare_with_node(const Setup& setup, const check::MakeSession& m
     --apart;
   auto cause = node.uses.upper_bound(apart);
   if (cause != node.uses.begin()) --cause;
-  if (cause != node.uses.end()) comparison.causes = cause->second;
-  return comparison;
+  if (cause != node.uses.end()) warnings.insert(cause->second.begin(), cause->second.end());
+  return warnings;
 }
 
 }  // namespace netsplit::fuzz

@@ -60,8 +60,9 @@ void ScriptCoverage::add(NodeId node, const Observation& observation) {
     case Observed::constant_compared:
       constant_compared = true;
       break;
-    case Observed::saving_mattered:
-      saving_mattered.insert(observation.value);
+    case Observed::constant_changed:
+    case Observed::differs_from_node:
+      node_differences.emplace(observation.value, observation.text);
       break;
     case Observed::handler_ran:
       handlers.insert(observation.number);
@@ -95,7 +96,7 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
     raise_to(awaited_timers[property], timer);
   insert_all(handlers, other.handlers);
   insert_all(other_calls, other.other_calls);
-  insert_all(saving_mattered, other.saving_mattered);
+  insert_all(node_differences, other.node_differences);
   raise_to(saving_may_matter, other.saving_may_matter);
   raise_to(constant_saved, other.constant_saved);
   raise_to(constant_compared, other.constant_compared);

@@ -44,7 +44,8 @@ struct ScriptCoverage {
   bool saving_may_matter = false;
   bool constant_saved = false;
   bool constant_compared = false;
-  std::set<std::int64_t> saving_mattered;  // the offsets, with the semantics of Node.js
+  // The offset and the warning of each thing that Netsplit cannot run as Node.js would.
+  std::set<std::pair<std::int64_t, std::string>> node_differences;
   std::map<std::pair<NodeId, std::int64_t>, Time> longest_timers_us;  // by node and size class
   // For a liveness property, the length and the node of the longest timer that it had to wait for.
   std::map<std::size_t, std::pair<Time, NodeId>> awaited_timers;

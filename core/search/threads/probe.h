@@ -23,13 +23,14 @@ enum class Precondition : std::uint8_t {
   plain_schedule,  // it has only requests, and no link is FIFO
 };
 
-// parts/outcomes.js uses these numbers.
+// parts/outcomes.js and parts/api.js use these numbers.
 enum class Remark : std::uint8_t {
   minor_difference,  // in the table, column or effect that the text names
   no_effect,         // the text names a request, and the lookup that found no row
   fresh_process,     // the text is the number of irregular deliveries in a run
   long_lived_process,
   assumption,  // about a table, where the project does not say
+  reused_key,  // the text names the provider that has refused a request for that reason
 };
 
 struct Observation {
@@ -62,7 +63,8 @@ struct Observation {
     saving_may_matter,
     saving_mattered,      // with the semantics of Node.js; `text` is the warning, with its place
     constant_changed,     // likewise
-    remark,               // of a property, for the report; `number` is a Remark
+    differs_from_node,    // with any semantics; `text` is the warning
+    remark,               // for the report; `number` is a Remark
     simplification_used,  // `text` is its name in assumption_variations.cpp
 
     handler_ran,  // `number` counts the protocol's messages, then its timers, then its requests

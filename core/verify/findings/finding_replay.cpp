@@ -1,12 +1,14 @@
 #include "core/verify/findings/finding_replay.h"
 
 #include <algorithm>
+#include <array>
 #include <memory>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/base/node_semantics.h"
 #include "core/run/design_info.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faulty_property.h"
@@ -388,6 +390,18 @@ class FindingReplayer {
   std::optional<ReplayedRun> first_pass_;  // of the moved faults
 };
 
+// Whether the replay has found a violation that Node.js would not have.
+bool depends_on_sorted_keys(const FindingReplay& replay, const Session& edited,
+                            const SearchControl& control) {
+  Setup run = replay.run.setup;
+  if (replay.outcome != FindingReplay::Outcome::still_fails || run.code.text == nullptr ||
+      has_node_semantics(run.defaults))
+    return false;
+  add_node_semantics(run.defaults);
+  const PropertyKind kind = state_named(edited, replay.property)->kind;
+  return !fuzz::is_confirmed({replay.property, kind, run}, make_session, control);
+}
+
 }  // namespace
 
 Result<FindingReplay> replay_finding(const Scenario& design, const Scenario& found,
@@ -412,6 +426,11 @@ Result<FindingReplay> replay_finding(const Scenario& design, const Scenario& fou
                                          *before.value(), verified, *after.value(), control)
                              .decide();
   if (control.should_stop()) return stopped;
+  if (depends_on_sorted_keys(replay, *after.value(), control)) {
+    std::array scenarios{design, found, edited};
+    for (Scenario& scenario : scenarios) add_node_semantics(scenario.setup.defaults);
+    return replay_finding(scenarios[0], scenarios[1], property, scenarios[2], control);
+  }
   return replay;
 }
 

@@ -35,6 +35,7 @@ std::optional<Time> take_counterpart_us(std::vector<Input>& entries, const Input
 void describe_defaults(const Setup& run, std::vector<Phrase>& sentences) {
   const Json defaults = Json::parse(run.defaults);
   for (auto entry = defaults.begin(); entry != defaults.end(); ++entry) {
+    if (entry.key() == "semantics") continue;  // no variation changes it
     const std::string value =
         entry.value().is_string() ? entry.value().get<std::string>() : compact_json(entry.value());
     sentences.push_back(entry.key() == "timeout"

@@ -153,11 +153,13 @@ std::optional<fuzz::Finding> VariationSearch::take_plain_turn(
   for (std::size_t i = 0; i < count; ++i) starts.push_back(&before(cases_[plain_runs_ + i]));
   if (plain_runs_ == 0) first_prefix_steps_ = starts.front()->steps();
   std::vector<fuzz::JudgedRun> runs(count);
-  control_.execute(static_cast<std::int32_t>(count), [&](std::int32_t task) {
+  fuzz::CheckProbe probe;
+  probe.watching(control_.execute)(static_cast<std::int32_t>(count), [&](std::int32_t task) {
     const auto i = static_cast<std::size_t>(task);
     const Setup& setup = cases_[plain_runs_ + i];
     runs[i] = run_plain(*starts[i], setup, judge_for(setup, properties));
   });
+  coverage.merge(probe.coverage());
   for (fuzz::JudgedRun& run : runs) {
     if (!run.finished) break;
     plain_steps_ += run.steps;
@@ -204,13 +206,14 @@ std::optional<fuzz::Finding> VariationSearch::test_forecasts(
     if (run.finding) return std::move(run.finding);
     tested_forecasts_ = run.complete ? tested_forecasts_ + 1 : tested_forecasts_max;
     const std::string wait = format_duration((forecast.setup.until_us / hours(1) + 1) * hours(1));
-    result.gap =
-        run.complete
-            ? phrase("a wait of more than {}, because the loops cannot be skipped", {wait})
-            : phrase(
-                  "a wait of {}, which takes too many steps; it violates {} if the polling is "
-                  "skipped, so shorten the deadline to see the run",
-                  {wait, supplied(forecast.property)});
+    if (run.complete) {
+      result.gap = phrase("a wait of more than {}, because the loops cannot be skipped", {wait});
+    } else {
+      obstacles[forecast.property] = phrase(
+          "after a fault, it is violated within {} if the polling is skipped, which is too long to "
+          "replay; shorten the deadline to see the run",
+          {wait});
+    }
   }
   return std::nullopt;
 }
@@ -229,6 +232,7 @@ std::optional<fuzz::Finding> VariationSearch::take_single_fault_turn(
     return std::nullopt;
   }
   std::optional<fuzz::Finding> finding = stage.run_round(faults_per_turn);
+  coverage.merge(stage.tally().coverage);
   result.runs += stage.report().runs - before.runs;
   single_steps_ += stage.report().steps - before.steps;
   return finding ? finding : test_forecasts(properties);
@@ -246,6 +250,7 @@ std::optional<fuzz::Finding> VariationSearch::take_random_turn(
   keep_only(properties, *initial_, *random_);
   const fuzz::Report before = random_->report();
   random_->run_round();
+  coverage.merge(random_->tally().coverage);
   result.runs += random_->report().runs - before.runs;
   random_steps_ += random_->report().steps - before.steps;
   std::optional<fuzz::Finding> finding = random_->report().finding;

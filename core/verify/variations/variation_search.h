@@ -36,6 +36,8 @@ class VariationSearch {
   TriedVariation conclusion() const;
 
   TriedVariation result;
+  fuzz::ScriptCoverage coverage;
+  std::map<std::string, Phrase> obstacles;  // for each property that only a forecast violates
 
  private:
   // The single faults of one case.

@@ -162,6 +162,8 @@ std::uint64_t VariationStage::advance() {
 void VariationStage::take_turn(VariationSearch& search) {
   if (std::optional<fuzz::Finding> finding = search.advance(open_properties(search)))
     examine(search, *finding);
+  coverage_.merge(std::exchange(search.coverage, {}));
+  for (const auto& [property, why] : search.obstacles) findings_.find(property)->obstacle = why;
 }
 
 bool VariationStage::offer_as_written(VerifiedProperty& property, Setup run) {
@@ -185,6 +187,10 @@ std::optional<VerifiedProperty> VariationStage::shrink_in_case(VariationSearch& 
   property.proof.reset();
   findings_.for_variation(varied, scratch)
       .offer(property, std::move(finding.setup), Counterexample::Source::variation);
+  if (property.may_wait_for_time_of_day) {
+    findings_.find(finding.property)->obstacle = property.obstacle;
+    return std::nullopt;
+  }
   if (!property.obstacle.empty() ||
       (property.fails() && !property.is_error_check() &&
        handler_error(property.counterexample->found.properties) != nullptr)) {

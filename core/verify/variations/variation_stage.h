@@ -32,6 +32,7 @@ class VariationStage {
   void begin_finishing() { is_finishing_ = true; }
   bool has_failed_workload() const;
   void conclude(const Exercised& exercised);
+  const fuzz::ScriptCoverage& coverage() const { return coverage_; }
 
  private:
   template <class Work>
@@ -55,6 +56,7 @@ class VariationStage {
   bool is_finishing_ = false;
   std::optional<WorkloadVariations> workload_;
   std::vector<std::unique_ptr<VariationSearch>> searches_;
+  fuzz::ScriptCoverage coverage_;
 };
 
 }  // namespace netsplit
