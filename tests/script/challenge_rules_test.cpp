@@ -329,6 +329,20 @@ TEST_CASE("challenge: code cannot weaken the properties") {
   }
 }
 
+TEST_CASE("challenge: a bracket without a partner is reported on its own line") {
+  const auto problem_with = [](const std::string& statement) {
+    const std::string source = "class A {\n// BEGIN your code\nf() {\nif (a) {\n" + statement +
+                               "\n}\ng(1);\n}\n\nh() {}\n// END your code\n}\n";
+    return challenge::forbidden_edit(source, source).english();
+  };
+  CHECK(problem_with("const x = 1;") == "");
+  CHECK(problem_with("const x = if (") == "line 5: this ( has no matching bracket");
+  CHECK(problem_with("const x = [1, 2;") == "line 5: this [ has no matching bracket");
+  CHECK(problem_with("g([1, 2);") == "line 5: this [ has no matching bracket");
+  CHECK(problem_with("g(1));") == "line 5: this ) has no matching bracket");
+  CHECK(problem_with("if (b) {").starts_with("line 3: a method is not closed"));
+}
+
 TEST_CASE("challenge: ordinary fields and methods are allowed in an editable region") {
   const Scenario reference = shop();
   const Setup attempt = with_code(reference, R"(

@@ -103,14 +103,20 @@ class RegionReader {
       }
       if (name.empty() || name == "constructor" || !tokens_.is(at_, {"("}))
         return phrase("expected a method or a field, but no constructor, getter or static member");
+      const TokenIndex parameters = at_;
       const bool has_parameters = skip_brackets();
-      if (has_parameters && !tokens_.is(at_, {"{"}))
+      const bool has_body = has_parameters && tokens_.is(at_, {"{"});
+      const bool is_closed = has_body && skip_brackets();
+      if (find_unmatched_bracket(parameters))
+        return phrase("this {} has no matching bracket", {std::string(tokens_[at_].text)});
+      if (is_closed) continue;
+      if (has_parameters && !has_body)
         return phrase("expected { to begin a method; a statement belongs inside a method");
-      if (has_parameters && skip_brackets()) continue;
       if (may_be_pattern())
         return phrase(
             "regular expressions are not allowed; if this is a division, remove the other slash "
             "from the line");
+      if (at_ == tokens_.size()) at_ = parameters;
       return phrase("a method is not closed, or contains a character that is not allowed");
     }
     return {};
@@ -177,6 +183,20 @@ class RegionReader {
     const TokenIndex open = at_;
     for (++at_; at_ < tokens_.size() && !may_be_pattern() && !tokens_.is(at_, {"\\"}); ++at_) {
       if (tokens_.partner(at_) == open) return take(tokens_.is(open, {"("}) ? ")" : "}");
+    }
+    return false;
+  }
+
+  // Moves to the first bracket after `begin` that the lexer has paired with one of another kind. A
+  // brace usually belongs to a correct block, so the other bracket of the pair is blamed.
+  bool find_unmatched_bracket(TokenIndex begin) {
+    for (TokenIndex i = begin; i < at_; ++i) {
+      const TokenIndex open = tokens_.partner(i);
+      if (open >= i) continue;
+      const std::string pair = std::string(tokens_[open].text) + std::string(tokens_[i].text);
+      if (pair == "()" || pair == "[]" || pair == "{}") continue;
+      at_ = tokens_.is(open, {"{"}) ? i : open;
+      return true;
     }
     return false;
   }
