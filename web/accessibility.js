@@ -40,23 +40,30 @@
 
   netsplit.page_address = () => location.origin + location.pathname;
 
-  netsplit.copy = async function (text) {
+  async function write_text(text) {
     try {
       await navigator.clipboard.writeText(text);
     } catch {
-      if (copy_by_selection(text)) return;
-      netsplit.say(words('The browser blocked access to the clipboard. Copy the link from here:'), text);
+      if (copy_by_selection(text)) return true;
+      netsplit.say(words('The browser blocked access to the clipboard. Copy the text from here:'), text);
+      return false;
     }
-  };
+    return true;
+  }
 
-  // A browser that refuses to copy the picture downloads it.
-  netsplit.copy_picture = async function (bytes) {
+  async function write_picture(bytes) {
     try {
       await navigator.clipboard.write([new ClipboardItem({ 'image/png': new Blob([bytes], { type: 'image/png' }) })]);
     } catch {
       netsplit.save('netsplit.png', bytes);
+      netsplit.say(words('The browser blocked access to the clipboard, so the picture was downloaded instead.'));
+      return false;
     }
-  };
+    return true;
+  }
+
+  netsplit.copy = (text) => write_text(text).then(Module._page_copied);
+  netsplit.copy_picture = (bytes) => write_picture(bytes).then(Module._page_copied);
 
   // --- The address ----------------------------------------------------------------------------------------------
   // The fragment names the screen and holds its run; browsers send it to no server. A change to the run replaces the

@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <GLES3/gl3.h>
@@ -100,6 +101,7 @@ struct Page {
   unsigned frames = 0;
   std::string kept;  // by the last visit
   std::vector<ui::SavedDesign> designs;
+  std::function<void()> confirm_copy;
   std::function<bool()> waiting;  // what is opened when the interpreter is there
 };
 Page page;
@@ -236,6 +238,7 @@ ui::Host host() {
   host.copy_picture = [](const std::string& png) {
     js_copy_picture(png.data(), static_cast<int>(png.size()));
   };
+  host.after_copy = [](std::function<void()> confirm) { page.confirm_copy = std::move(confirm); };
   host.link_changed = [](const std::string& link) { js_link(link.c_str()); };
   host.other_run = js_other_run;
   host.go_back = js_go_back;
@@ -419,6 +422,12 @@ EMSCRIPTEN_KEEPALIVE void page_designs(const char* text) {
   };
   page.designs.clear();
   while (!rest.empty()) page.designs.push_back({take('\t'), take('\t'), take('\n')});
+}
+// The clipboard's answer to the latest copy.
+EMSCRIPTEN_KEEPALIVE void page_copied(int is_accepted) {
+  const std::function<void()> confirm = std::exchange(page.confirm_copy, nullptr);
+  if (confirm && is_accepted) confirm();
+  wake();
 }
 EMSCRIPTEN_KEEPALIVE void page_kept(const char* text) { page.kept = text; }
 EMSCRIPTEN_KEEPALIVE void page_restore() {

@@ -44,6 +44,14 @@ lab.test('a link can be copied where the browser keeps the clipboard from pages'
   assert.match(await field.inputValue(), /\/some\/dir\/#v1\./);
   await at.page.getByRole('button', { name: 'Close' }).click();
   assert.equal(await field.isVisible(), false);
+  const { toast, outline } = await at.mirror();
+  assert.doesNotMatch([toast, ...outline.map(({ label }) => label)].join(), /copied/i);
+  await at.command('copy_scenario');
+  await field.waitFor();
+  assert.match(await field.inputValue(), /^\{\n/);
+  const [picture] = await Promise.all([at.page.waitForEvent('download'), at.command('copy_picture')]);
+  assert.equal(picture.suggestedFilename(), 'netsplit.png');
+  assert.doesNotMatch((await at.mirror()).toast, /copied/i);
 });
 
 lab.test('an experiment’s name in the address opens it', async (at) => {

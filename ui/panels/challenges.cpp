@@ -33,8 +33,7 @@ void choose_property(Workspace& workspace, std::string& property, const Rect& re
 enum class MakerAction : std::uint8_t { play, copy, save };
 
 // Returns what the dialog says about it.
-std::string make_challenge(Workspace& workspace, const ChallengeMakerState& state,
-                           MakerAction action) {
+std::string make_challenge(Workspace& workspace, ChallengeMakerState& state, MakerAction action) {
   const Result<Scenario> made =
       challenge::challenge_from_run(workspace.edited(), state.kind, state.goal, state.property);
   if (!made) return translated(made.error_phrase());
@@ -53,9 +52,9 @@ std::string make_challenge(Workspace& workspace, const ChallengeMakerState& stat
   link.scenario = challenge::without_solution(made.value());
   const Result<std::string> text = encode_share_link(link);
   if (!text) return translated(text.error_phrase());
-  if (!workspace.host.copy_text) return text.value();
-  workspace.host.copy_text(workspace.url_of(text.value()));
-  return std::string(t("The link for players was copied. It contains no solution."));
+  state.players_url = workspace.url_of(text.value());
+  workspace.copy_link(text.value());
+  return {};
 }
 
 }  // namespace
@@ -93,6 +92,10 @@ void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& c
       state.note = make_challenge(workspace, state, action);
   }
   column.skip(6);
+  if (state.players_url == workspace.host.copied) {
+    state.players_url.reset();
+    state.note = t("The link for players was copied. It contains no solution.");
+  }
   if (!state.note.empty()) column.paragraph(Type::body, palette().text, state.note);
 }
 

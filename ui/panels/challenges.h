@@ -2,6 +2,7 @@
 // way back to one.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "core/scenario/challenges/challenge.h"
@@ -15,7 +16,8 @@ struct ChallengeMakerState {
   std::string goal;
   std::string property;  // empty: the one that the run violates
   ChallengeKind kind{};
-  std::string note;  // what the last button did
+  std::string note;                        // what the last button did
+  std::optional<std::string> players_url;  // that the last button tried to copy
 };
 void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& column);
 

@@ -12,6 +12,7 @@
 #include "ui/text/strings.h"
 #include "ui/toolkit/inputs.h"
 #include "ui/toolkit/picture_preview.h"
+#include "ui/workspace/sharing.h"
 
 namespace netsplit::ui {
 namespace {
@@ -26,11 +27,11 @@ void share_note(Column& column, std::string_view text) {
 }
 
 // A line that shows what will be copied, and the button that does it.
-void copy_row(Workspace& workspace, ShareState& state, Column& column, std::string_view name,
+void copy_row(Workspace& workspace, Column& column, std::string_view name,
               const std::string& text) {
   const ButtonLook copy{.icon = Icon::duplicate, .label = t("Copy")};
   const ButtonLook done{.icon = Icon::check, .label = t("Copied")};
-  const ButtonLook& look = state.copied == text ? done : copy;
+  const ButtonLook& look = workspace.host.copied == text ? done : copy;
   const float width = std::max(button_width(copy), button_width(done));
   const Rect row = column.take(share_row_height(workspace));
   const Rect field{row.x, row.y, row.w - width - px(8), row.h};
@@ -38,19 +39,16 @@ void copy_row(Workspace& workspace, ShareState& state, Column& column, std::stri
   draw::card(surface, field, palette().line, palette().ground, px(7));
   draw::text_in(surface, {field.x + px(10), field.y, field.w - px(20), field.h}, Type::mono_small,
                 palette().muted, std::string_view(text).substr(0, text.find('\n')));
-  if (button(workspace.controls, name, {row.right() - width, row.y, width, row.h}, look) &&
-      workspace.host.copy_text) {
-    workspace.host.copy_text(text);
-    state.copied = text;
-  }
+  if (button(workspace.controls, name, {row.right() - width, row.y, width, row.h}, look))
+    copy_to_clipboard(workspace, text, phrase("Copied"));
   column.skip(12);
 }
 
-void link_part(Workspace& workspace, ShareState& state, Column& column) {
+void link_part(Workspace& workspace, Column& column) {
   if (const std::optional<std::string> text = workspace.screen->shared_text()) {
     column.heading(t("Result as text"), t("To share the history, send its file."));
     if (text->empty()) return share_note(column, std::string(t("There is no result to copy.")));
-    return copy_row(workspace, state, column, "share.link", *text);
+    return copy_row(workspace, column, "share.link", *text);
   }
   if (is_project(workspace))
     return share_note(column, std::string(t("A share link never contains a project's source.")));
@@ -62,7 +60,7 @@ void link_part(Workspace& workspace, ShareState& state, Column& column) {
             : std::string(t("This run is too long for a share link. Save it as a file instead.")));
   }
   column.heading(t("Share link to this screen"));
-  copy_row(workspace, state, column, "share.link", workspace.url_of(workspace.shared_link));
+  copy_row(workspace, column, "share.link", workspace.url_of(workspace.shared_link));
   if (workspace.host.draw_slot)
     workspace.host.draw_slot(HostSlot::share, workspace.controls, column);
   // The author of a lesson writes it in the lab, where its readers should not begin.
@@ -73,7 +71,7 @@ void link_part(Workspace& workspace, ShareState& state, Column& column) {
   lesson.scenario = workspace.scenario;
   if (const Result<std::string> address = address_of_link(ScreenKind::lesson, lesson)) {
     column.heading(t("Share link to the start of your lesson"));
-    copy_row(workspace, state, column, "share.lesson", workspace.url_of(address.value()));
+    copy_row(workspace, column, "share.lesson", workspace.url_of(address.value()));
   }
 }
 
@@ -154,7 +152,7 @@ void figure_part(Workspace& workspace, ShareState& state, Column& column) {
   if (!is_page(workspace.screen->kind())) figure_text_fields(workspace, state, column);
   column.heading(t("HTML for your page"));
   if (knows_site)
-    copy_row(workspace, state, column, "share.embed", figure_html(workspace, state));
+    copy_row(workspace, column, "share.embed", figure_html(workspace, state));
   else
     share_note(column, t("The HTML of a figure needs the address of a Netsplit site."));
   Column choices = preview_part(workspace, state, column);
@@ -220,17 +218,12 @@ void share_overlay(Workspace& workspace, ShareState& state, float width, float h
   if (dialog.appears) {
     state.maker.note.clear();
     state.previewed.reset();
-    state.copied.clear();
     state.part = SharePart::figure;
     state.height = 0;
   }
   draw::text_in(ImGui::GetWindowDrawList(), dialog.title, Type::title, palette().text, t("Share"));
-  if (state.copied.empty() && workspace.host.copy_text) {  // opening the dialog has copied this
-    state.copied = workspace.screen->shared_text().value_or("");
-    if (!workspace.shared_link.empty()) state.copied = workspace.url_of(workspace.shared_link);
-  }
   Column column(dialog.title.x, dialog.title.bottom() + px(4), dialog.title.w);
-  link_part(workspace, state, column);
+  link_part(workspace, column);
   if (!workspace.pending_seek) {
     choose_part(workspace, state, column);
     if (state.part == SharePart::figure) figure_part(workspace, state, column);

@@ -21,7 +21,6 @@ struct ShareState {
   std::size_t theme = 0;   // the reader's or the window's, light, dark
   std::size_t width = 0;   // of the figure's preview: a laptop's column, a phone's
   std::size_t format = 0;  // SVG, PNG
-  std::string copied;      // the text that is in the clipboard
   picture::Picture preview;
   // The part, theme, width, run and step that the preview shows.
   std::optional<std::tuple<SharePart, std::size_t, std::size_t, std::uint64_t, std::uint64_t>>

@@ -7,6 +7,7 @@
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/explained_run.h"
+#include "ui/workspace/sharing.h"
 #include "ui/workspace/what_if_verification.h"
 #include "ui/workspace/workspace.h"
 
@@ -267,11 +268,9 @@ void copy_check_command(Workspace& workspace, JobKind kind) {
   if (command.empty())
     return workspace.say_toast(
         phrase("This run is too long for a share link. Save it as a file instead."), Tone::bad);
-  if (!workspace.host.copy_text) return workspace.say_toast(command);
-  workspace.host.copy_text(command);
-  workspace.say_toast(
-      phrase("Copied: {}", {command.substr(0, 60) + (command.size() > 60 ? "\xE2\x80\xA6" : "")}),
-      Tone::good);
+  copy_to_clipboard(
+      workspace, command,
+      phrase("Copied: {}", {command.substr(0, 60) + (command.size() > 60 ? "\xE2\x80\xA6" : "")}));
 }
 
 Result<JobKind> check_named(const Workspace& workspace, std::string_view name) {

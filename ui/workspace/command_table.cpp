@@ -8,6 +8,7 @@
 #include "ui/workspace/explained_run.h"
 #include "ui/workspace/lesson_commands.h"
 #include "ui/workspace/live_commands.h"
+#include "ui/workspace/sharing.h"
 
 namespace netsplit::ui {
 namespace {
@@ -135,8 +136,8 @@ const Command lesson_commands[] = {
        const Scenario* listed = find_scenario(w.scenario.id);
        if (listed == nullptr || listed->takeaway.url.empty()) return Done{};
        if (w.host.open_url) return w.host.open_url(listed->takeaway.url), Done{};
-       if (w.host.copy_text) w.host.copy_text(listed->takeaway.url);
-       return w.say_toast(phrase("The address was copied.")), Done{};
+       copy_to_clipboard(w, listed->takeaway.url, phrase("The address was copied."));
+       return Done{};
      },
      .views = in_lesson},
     {.name = "lesson_next",

@@ -10,6 +10,7 @@
 #include "ui/analysis/frame_budget.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/sharing.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -180,15 +181,15 @@ Status go_to_sequence_step(Workspace& workspace, std::string_view argument) {
 }
 
 Status copy_for_issue(Workspace& workspace, std::string_view) {
-  if (!workspace.host.copy_text) return Error{phrase("There is no clipboard.")};
   const Result<std::string> link = workspace.share_link();
   const SequenceState& sequence = workspace.sequence;
-  workspace.host.copy_text(printable_text(markdown_text(
+  const std::string markdown = markdown_text(
       sequence.is_open && sequence.explanation ? *sequence.explanation : explanation_of(workspace),
       translated(workspace.scenario, workspace.scenario.title),
       link ? workspace.url_of(link.value()) : "",
-      [](const Phrase& text) { return translated(text); })));
-  workspace.say_toast(phrase("Copied the steps and the diagram as Markdown."), Tone::good);
+      [](const Phrase& text) { return translated(text); });
+  copy_to_clipboard(workspace, printable_text(markdown),
+                    phrase("Copied the steps and the diagram as Markdown."));
   return Done{};
 }
 

@@ -4,6 +4,7 @@
 
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/sharing.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -66,7 +67,7 @@ Status Workspace::copy_picture() {
   const Result<std::string> bytes = png_of(draw_picture());
   if (!bytes) return bytes.failure();
   host.copy_picture(bytes.value());
-  say_toast(phrase("Copied the picture."), Tone::good);
+  host.after_copy([this] { say_toast(phrase("Copied the picture."), Tone::good); });
   return Done{};
 }
 
@@ -90,9 +91,8 @@ void Workspace::keep() {
 }
 
 void Workspace::copy_scenario() {
-  if (!host.copy_text) return;
-  host.copy_text(write_scenario(screen->link(*this).scenario));
-  say_toast(phrase("Copied the scenario as JSON."), Tone::good);
+  copy_to_clipboard(*this, write_scenario(screen->link(*this).scenario),
+                    phrase("Copied the scenario as JSON."));
 }
 
 }  // namespace netsplit::ui

@@ -28,6 +28,10 @@ struct SavedDesign {
 struct Host {
   std::function<void(const std::string&)> copy_text;
   std::function<void(const std::string& png)> copy_picture;
+  // Calls `confirm` once the clipboard has accepted the latest copy. If the clipboard refuses, the
+  // host offers the content in another way instead.
+  std::function<void(std::function<void()> confirm)> after_copy = [](auto confirm) { confirm(); };
+  std::string copied = {};  // the text that the clipboard has accepted, until the next copy
   std::function<void(const std::string&)> link_changed;  // the page writes it into its fragment
   std::function<void()> other_run;            // the next such link gets a new entry in the history
   std::function<std::string()> page_address;  // before a link's "#"; may return ""

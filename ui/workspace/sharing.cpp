@@ -1,4 +1,6 @@
 // The address of the current screen: how it is derived, kept up to date in the host, and shared.
+#include "ui/workspace/sharing.h"
+
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -113,10 +115,8 @@ void Workspace::hand_out_link() {
   if (!std::exchange(share_is_ready, false)) return;
   if (const std::optional<std::string> text = screen->shared_text()) {
     if (text->empty()) return say_toast(phrase("There is no result to copy."));
-    if (!host.copy_text) return say_toast(phrase("There is no clipboard."), Tone::bad);
-    host.copy_text(*text);
-    return say_toast(phrase("Copied the result. To share the history itself, send its file."),
-                     Tone::good);
+    return copy_to_clipboard(
+        *this, *text, phrase("Copied the result. To share the history itself, send its file."));
   }
   const Result<std::string> link = share_link();
   if (!link) return say_toast(link.error_phrase(), Tone::bad);
@@ -132,14 +132,24 @@ std::string Workspace::url_of(std::string_view address) const {
   return (host.page_address ? host.page_address() : "") + std::string(address);
 }
 
+void copy_to_clipboard(Workspace& workspace, const std::string& text, const Phrase& confirmation) {
+  Host& host = workspace.host;
+  if (!host.copy_text) return workspace.say_toast(phrase("There is no clipboard."), Tone::bad);
+  host.copied.clear();
+  workspace.toast = {};  // it may confirm an earlier copy
+  host.copy_text(text);
+  host.after_copy([&workspace, text, confirmation] {
+    workspace.host.copied = text;
+    workspace.say_toast(confirmation, Tone::good);
+  });
+}
+
 void Workspace::copy_link(const std::string& address) {
-  if (!host.copy_text) return say_toast(address);
   const std::string url = url_of(address);
-  host.copy_text(url);
-  say_toast(url == address
-                ? phrase("Share link copied. To open it, paste it into a Netsplit window.")
-                : phrase("Share link copied."),
-            Tone::good);
+  copy_to_clipboard(*this, url,
+                    url == address
+                        ? phrase("Share link copied. To open it, paste it into a Netsplit window.")
+                        : phrase("Share link copied."));
 }
 
 void Workspace::open_full_size() const {
