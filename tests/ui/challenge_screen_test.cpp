@@ -299,6 +299,93 @@ TEST_CASE("challenge screen: edited code survives another challenge, a link and 
   CHECK(*player.app->code() == original);
 }
 
+TEST_CASE("challenge screen: Start over can be undone, also after a visit to another challenge") {
+  Player player;
+  player.open("fix-lamport-clock");
+  const std::string original = *player.app->code();
+  const auto write = [&](const std::string& comment) {
+    std::string code = original;
+    code.insert(code.find("  // END your code"), comment + "\n");
+    REQUIRE(player.app->change_code(code, CodeChange::typed));
+    return code;
+  };
+  const std::string first = write("// first");
+  player.act("reset");
+  player.act("reset");
+  CHECK(*player.app->code() == original);
+  player.app->command("undo");
+  CHECK(*player.app->code() == first);
+  CHECK(player.offered("Restore my previous attempt").empty());
+
+  player.act("reset");
+  const std::string second = write("// second");
+  player.open("break-lock");
+  player.open("fix-lamport-clock");
+  player.act("restore");
+  CHECK(*player.app->code() == first);
+  player.act("restore");
+  CHECK(*player.app->code() == second);
+}
+
+TEST_CASE("challenge screen: moves and a draft that another action replaces can be restored") {
+  Player player;
+  player.open("break-lock");
+  player.act("share");
+  const std::string empty_attempt = player.copied;
+  player.step_until(milliseconds(850));
+  player.choose("Pause × 1");
+  player.choose("Pause bob");
+  player.act("impossible");
+  player.choose("Restore my previous attempt");
+  CHECK(player.node("bob")["condition"] == "paused");
+  REQUIRE(player.app->open_link(empty_attempt));
+  player.act("reset");
+  player.choose("Restore my previous attempt");
+  CHECK(player.node("bob")["condition"] == "paused");
+}
+
+TEST_CASE("challenge screen: a figure that starts again can restore the attempt") {
+  Player player;
+  player.app->command("embed:figure");
+  player.open("fix-quorum-sizes");
+  player.act("set=read_quorum=3");
+  player.open("fix-quorum-sizes");
+  const auto is_set = [&] {
+    return Harness::named(player.state()["buttons"], "challenge.set=read_quorum=3")["on"] == true;
+  };
+  CHECK_FALSE(is_set());
+  player.act("restore");
+  CHECK(is_set());
+}
+
+TEST_CASE("challenge screen: an accepted solution opens again in a later visit") {
+  std::string storage;
+  {
+    Player player;
+    player.break_the_lock();
+    player.open("fix-quorum-sizes");
+    for (const char* action : {"set=read_quorum=2", "set=write_quorum=3", "test", "reset",
+                               "set=read_quorum=3", "reset", "set=write_quorum=2"})
+      player.act(action);
+    REQUIRE(player.solved_count() == 2);
+    storage = Player::kept();
+  }
+  Player player;
+  Player::kept() = storage;
+  for (const char* id : {"break-lock", "fix-quorum-sizes"}) {
+    CAPTURE(id);
+    player.open(id);
+    CHECK(player.has_note("You have already solved this challenge."));
+    REQUIRE_FALSE(player.offered("Open my solution").empty());
+    player.act("accepted");
+    CHECK(player.state()["solved"] == true);
+  }
+  // The unfinished attempt survives both the solution and Start over.
+  player.act("reset");
+  player.act("restore");
+  CHECK(Harness::named(player.state()["buttons"], "challenge.set=write_quorum=2")["on"] == true);
+}
+
 TEST_CASE("challenge screen: an unfinished attack is continued, and a solved one starts again") {
   Player player;
   player.open("break-lock");

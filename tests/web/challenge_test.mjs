@@ -52,7 +52,7 @@ lab.test('a click counts even if the editor finishes loading while the button is
   await at.shows((state) => state.challenge.shown === 'counterexample', 'the test has run');
 }, options);
 
-lab.test('a draft survives a visit to another challenge, even if its last edit has an error', async (at) => {
+lab.test('a draft survives a visit to another challenge and Start over, even if its last edit has an error', async (at) => {
   const edit = async (id) => {
     await at.command('learn', id);
     await at.shows((state) => state.view === 'challenge' && state.scenario.id === id, `${id} is open`);
@@ -60,7 +60,8 @@ lab.test('a draft survives a visit to another challenge, even if its last edit h
   };
   const text = () => at.page.evaluate(() => netsplit.editor.text());
   await edit('fix-lamport-clock');
-  const valid = (await text()).replace('  // END your code', '// my idea\n$&');
+  const original = await text();
+  const valid = original.replace('  // END your code', '// my idea\n$&');
   await at.replace_code(valid);
   await at.shows((state) => state.controls.some(({ name }) => name === 'challenge.reset'), 'the window has the edit');
   const unfinished = valid.replace('// my idea', '$&\nif (');
@@ -70,6 +71,19 @@ lab.test('a draft survives a visit to another challenge, even if its last edit h
   await at.until(async () => !(await text()).includes('my idea'), 'the editor shows the other challenge');
   await edit('fix-lamport-clock');
   await at.until(async () => await text() === unfinished, 'the draft is back');
+
+  const start_over_and_undo = async (source) => {
+    await at.command('challenge', 'reset');
+    await at.until(async () => await text() === original, 'the editor starts over');
+    await at.page.locator('.cm-content').press('Control+z');
+    await at.until(async () => await text() === source, 'Undo brings the exact text back');
+  };
+  await start_over_and_undo(unfinished);
+  await at.command('challenge', 'reset');
+  await at.until(async () => await text() === original, 'the editor starts over');
+  await at.replace_code(`${original}(`);
+  await at.page.locator('#editor #status p').first().waitFor();
+  await start_over_and_undo(`${original}(`);
 }, options);
 
 lab.test('a challenge has an address, and a screen reader can answer it', async (at) => {

@@ -11,8 +11,12 @@ namespace netsplit::ui {
 std::optional<ShareLink> find_draft(Workspace& workspace, const std::string& id) {
   if (workspace.embedded) return std::nullopt;  // an embedded page saves nothing
   workspace.merge_progress_of_other_tabs();
-  const auto draft = workspace.saved.drafts.find(id);
-  if (draft == workspace.saved.drafts.end()) return std::nullopt;
+  return decode_draft(workspace.saved, id);
+}
+
+std::optional<ShareLink> decode_draft(const SavedSession& saved, const std::string& id) {
+  const auto draft = saved.drafts.find(id);
+  if (draft == saved.drafts.end()) return std::nullopt;
   Result<ShareLink> link = decode_share_link(draft->second.link);
   if (!link || !link.value().scenario.challenge) return std::nullopt;
   return std::move(link).value();

@@ -8,10 +8,12 @@
 
 namespace netsplit::ui {
 
+struct SavedSession;
 struct Workspace;
 
 // The player's latest attempt at this built-in challenge, from any tab.
 std::optional<ShareLink> find_draft(Workspace& workspace, const std::string& id);
+std::optional<ShareLink> decode_draft(const SavedSession& saved, const std::string& id);
 // Saves the scores and the solution links as CSV.
 void export_progress(Workspace& workspace);
 

@@ -1,5 +1,6 @@
 // The editor of protocols, in the place that the window leaves free for it. What is typed goes to the window, which runs it or
 // says why not; what the window shows comes back as its mirror.
+import { undoDepth } from '@codemirror/commands';
 import { setDiagnostics } from '@codemirror/lint';
 import { EditorSelection } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
@@ -201,7 +202,8 @@ function take(source, saved = designs.create()) {
   // The window may have an older version. It gets the last working one first, because it may refuse the text.
   const { running: working = source } = saved;
   if (has_draft && working !== source && working !== saved.text && !hand_over(working, change.typed)) running = working;
-  view.setState(code_state(running, keymap.of([{ key: 'Mod-Enter', run: play }, { key: 'Mod-i', run: verify }, { key: 'Mod-s', run: download }]),
+  view.setState(code_state(running, keymap.of([{ key: 'Mod-Enter', run: play }, { key: 'Mod-i', run: verify }, { key: 'Mod-s', run: download },
+    { key: 'Mod-z', run: undo_start_over }]),
     EditorView.updateListener.of((update) => {
       if (update.docChanged) typed(update);
       if (update.selectionSet) list_calls();
@@ -212,6 +214,19 @@ function take(source, saved = designs.create()) {
   }
   const editable = text().indexOf('// BEGIN your code');
   if (editable >= 0) view.dispatch({ selection: { anchor: editable }, effects: EditorView.scrollIntoView(editable, { y: 'start', yMargin: 40 }) });
+}
+
+/** @param {boolean} is_restored A restored attempt gets its exact text back, which the window lacks if the text has an error. */
+function take_attempt(is_restored) {
+  const source = Module.ccall('page_code', 'string');
+  take(source, designs.all().find((one) => is_restored && one.running === source && one.id !== design.id));
+}
+
+// Start over empties the editor's history, so the challenge undoes that step.
+function undo_start_over() {
+  if (!challenge || undoDepth(view.state) > 0) return false;
+  netsplit.command('undo');
+  return true;
 }
 
 function show_opened(takes_focus = true) {
@@ -364,7 +379,7 @@ function show_calls(marks) {
 function follow(state) {
   const marks = state.code;
   if (shown.open !== Boolean(marks?.shown)) designs.save_visit({ open: shown.open = !shown.open });
-  if (state.challenge && challenge && state.challenge.resets > challenge.resets) take(Module.ccall('page_code', 'string'));
+  if (state.challenge && challenge && state.challenge.resets > challenge.resets) take_attempt(state.challenge.is_restored);
   challenge = state.challenge;
   // The address lags behind the window for a moment after another screen or design has opened.
   const entry = state.link && state.link === location.hash ? current_entry() : undefined;

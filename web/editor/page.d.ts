@@ -36,7 +36,7 @@ interface Mirror {
   code?: CodeMarks;
   sequence?: { row: number; property: string };
   design?: { shows: string };
-  challenge?: { resets: number };
+  challenge?: { resets: number; is_restored: boolean };
 }
 
 interface CodeMarks {

@@ -64,10 +64,18 @@ void restore_penalty(Workspace& workspace, ChallengePlay& play) {
   if (workspace.saved.penalized.contains(play.reference.id)) play.has_penalty = true;
 }
 
+void keep_as_previous(Workspace& workspace, ChallengePlay& play, const ShareLink& attempt) {
+  workspace.say_toast(phrase("You can still restore your previous attempt."));
+  set_previous_attempt(workspace, play, attempt);
+}
+
 // Only the player's own changes replace the draft; opening somebody's link does not.
 void change_attempt(Workspace& workspace, ChallengePlay& play, Setup attempt, Time cursor_us) {
-  load_attempt(workspace, play, std::move(attempt), cursor_us);
   workspace.toast.stays = false;  // the warning about the draft no longer applies
+  if (std::optional<ShareLink> draft = different_draft(workspace, play, play.attempt);
+      draft && different_draft(workspace, play, attempt))
+    keep_as_previous(workspace, play, *draft);
+  load_attempt(workspace, play, std::move(attempt), cursor_us);
   save_draft(workspace, play);
   restore_penalty(workspace, play);
 }
@@ -172,19 +180,60 @@ Status make_move(Workspace& workspace, ChallengePlay& play, std::string_view num
   return Done{};
 }
 
-void undo_move(Workspace& workspace, ChallengePlay& play) {
-  if (play.shown != ShownRun::attempt || play.replay.moves.empty()) return;
+// Call this before `next` replaces the whole attempt, so that the player can restore the attempt.
+void set_attempt_aside(Workspace& workspace, ChallengePlay& play, const Setup& next) {
+  if (play.has_changes() && (play.attempt != next || !play.code_error.empty()))
+    keep_as_previous(workspace, play, current_attempt(workspace, play));
+  play.code_error = {};
+  play.counterexample.reset();
+  play.is_restored = false;
+  ++play.resets;
+}
+
+void reset_attempt(Workspace& workspace, ChallengePlay& play, Time cursor_us) {
+  set_attempt_aside(workspace, play, play.reference.setup);
+  change_attempt(workspace, play, play.reference.setup, cursor_us);
+}
+
+// Swaps the attempt with the previous one.
+Status restore_attempt(Workspace& workspace, ChallengePlay& play) {
+  if (!play.previous) return Error{phrase("There is nothing to undo.")};
+  const ShareLink previous = *play.previous;
+  const Setup& setup = previous.scenario.setup;
+  const challenge::Replay replay = challenge::replay(play.reference, setup);
+  if (!replay.rejection.empty()) return Error{replay.rejection};
+  set_previous_attempt(workspace, play, std::nullopt);
+  set_attempt_aside(workspace, play, setup);
+  change_attempt(workspace, play, setup, previous.cursor_us);
+  play.is_restored = true;
+  play.earns_credit = !replay.finding;  // a finished attack may be somebody else's
+  return Done{};
+}
+
+// The draft stays, as it does when a link to the solution is opened.
+Status open_accepted_solution(Workspace& workspace, ChallengePlay& play) {
+  const SolvedChallenge* solved = workspace.saved.solution_of(play.reference.id);
+  if (solved == nullptr) return Error{phrase("The challenge does not allow that now.")};
+  const Result<ShareLink> link = decode_share_link(solved->link);
+  if (!link) return link.failure();
+  const Setup& setup = link.value().scenario.setup;
+  const challenge::Replay replay = challenge::replay(play.reference, setup);
+  if (!replay.rejection.empty()) return Error{replay.rejection};
+  set_attempt_aside(workspace, play, setup);
+  load_attempt(workspace, play, setup, play.breaks() ? replay.finding_us : 0);
+  play.earns_credit = false;
+  return play.breaks() ? Done{} : start_searches(workspace, play);
+}
+
+Status undo_in_challenge(Workspace& workspace, ChallengePlay& play) {
+  if (play.shown != ShownRun::solution && !play.has_changes())
+    return restore_attempt(workspace, play);
+  if (play.shown != ShownRun::attempt || play.replay.moves.empty()) return Done{};
   const challenge::PlayedMove last = play.replay.moves.back();
   Setup attempt = play.attempt;
   attempt.script.erase(attempt.script.begin() + static_cast<std::ptrdiff_t>(last.index));
   change_attempt(workspace, play, std::move(attempt), last.input.at_us);
-}
-
-void reset_attempt(Workspace& workspace, ChallengePlay& play) {
-  play.code_error = {};
-  play.counterexample.reset();
-  ++play.resets;
-  change_attempt(workspace, play, play.reference.setup, 0);
+  return Done{};
 }
 
 Status choose_tool(Workspace& workspace, ChallengePlay& play, std::string_view name) {
@@ -293,7 +342,8 @@ void record_success(Workspace& workspace, ChallengePlay& play) {
   workspace.saved.record({play.reference.id, play.answers_impossible ? 0 : play.score(),
                           play.par.value_or(-1), play.replay.unit, link.value()});
   // A finished attack cannot be continued, but the player may want to improve a fix.
-  if (play.breaks() && !has_different_draft(workspace, play)) discard_draft(workspace, play);
+  if (play.breaks() && !different_draft(workspace, play, play.attempt))
+    discard_draft(workspace, play);
   workspace.changed();
 }
 
@@ -327,7 +377,8 @@ void begin_attempt(Workspace& workspace, ChallengePlay& play, const to::Challeng
   }
   if (play.answers_impossible || (!cursor_us && !play.breaks() && play.attempt != reference.setup))
     (void)start_searches(workspace, play);
-  if (has_different_draft(workspace, play)) {
+  load_previous_attempt(workspace, play);
+  if (different_draft(workspace, play, play.attempt)) {
     workspace.say_toast(phrase(
         "A change here replaces your saved attempt. To continue yours, open it from Challenges."));
     workspace.toast.stays = true;
@@ -348,7 +399,7 @@ Status act_in_challenge(Workspace& workspace, ChallengePlay& play, std::string_v
     return show_solution(workspace, play);
   if (verb == "share") return copy_attempt_link(workspace, play);
   if (verb == "impossible" && play.breaks()) {
-    change_attempt(workspace, play, play.reference.setup, workspace.timeline->cursor_us());
+    reset_attempt(workspace, play, workspace.timeline->cursor_us());
     play.answers_impossible = true;
     return start_searches(workspace, play);
   }
@@ -358,10 +409,11 @@ Status act_in_challenge(Workspace& workspace, ChallengePlay& play, std::string_v
     play.earns_credit = !play.is_of_solution;
     return start_searches(workspace, play);
   }
-  if (verb == "undo")
-    undo_move(workspace, play);
-  else if (verb == "reset")
-    reset_attempt(workspace, play);
+  if (verb == "undo") return undo_in_challenge(workspace, play);
+  if (verb == "restore") return restore_attempt(workspace, play);
+  if (verb == "accepted") return open_accepted_solution(workspace, play);
+  if (verb == "reset")
+    reset_attempt(workspace, play, 0);
   else if (verb == "attempt")
     examine(workspace, play, ShownRun::attempt, play.attempt, 0);
   else if (verb == "hint")

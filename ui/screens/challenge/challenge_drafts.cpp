@@ -13,37 +13,59 @@
 namespace netsplit::ui {
 namespace {
 
-void replace_draft(Workspace& workspace, const ChallengePlay& play, std::string link) {
+constexpr const char* previous_suffix = "/previous";
+
+// The key of the entry in SavedSession::drafts is the challenge's id and the suffix.
+void replace_draft(Workspace& workspace, const ChallengePlay& play, const char* suffix,
+                   const std::optional<ShareLink>& attempt) {
   const Scenario* built_in = find_scenario(play.reference.id);
   if (built_in == nullptr || !built_in->challenge) return;
+  const Result<std::string> link = attempt ? encode_share_link(*attempt) : std::string();
+  if (!link) return workspace.say_toast(phrase("Your attempt is too long to be saved."), Tone::bad);
   workspace.merge_progress_of_other_tabs();
-  ChallengeDraft& draft = workspace.saved.drafts[built_in->id];
-  draft = {draft.revision + 1, std::move(link)};
+  ChallengeDraft& draft = workspace.saved.drafts[built_in->id + suffix];
+  draft = {draft.revision + 1, link.value()};
 }
 
 }  // namespace
 
-void save_draft(Workspace& workspace, const ChallengePlay& play) {
-  if (play.attempt == play.reference.setup) return discard_draft(workspace, play);
+ShareLink current_attempt(const Workspace& workspace, const ChallengePlay& play) {
   ShareLink attempt;
   attempt.scenario = shared_attempt(play);
   attempt.cursor_us = workspace.timeline->cursor_us();
-  const Result<std::string> link = encode_share_link(attempt);
-  if (link) return replace_draft(workspace, play, link.value());
-  workspace.say_toast(phrase("Your attempt is too long to be saved."), Tone::bad);
+  return attempt;
+}
+
+void save_draft(Workspace& workspace, const ChallengePlay& play) {
+  if (play.attempt == play.reference.setup) return discard_draft(workspace, play);
+  replace_draft(workspace, play, "", current_attempt(workspace, play));
 }
 
 void discard_draft(Workspace& workspace, const ChallengePlay& play) {
-  replace_draft(workspace, play, {});
+  replace_draft(workspace, play, "", std::nullopt);
 }
 
-bool has_different_draft(Workspace& workspace, const ChallengePlay& play) {
-  const std::optional<ShareLink> draft = find_draft(workspace, play.reference.id);
-  if (!draft) return false;
+std::optional<ShareLink> different_draft(Workspace& workspace, const ChallengePlay& play,
+                                         const Setup& attempt) {
+  std::optional<ShareLink> draft = find_draft(workspace, play.reference.id);
+  if (!draft) return std::nullopt;
   // A link omits default values, so the two attempts are compared in their canonical form.
   Scenario shown = draft->scenario;
-  shown.setup = play.attempt;
-  return write_scenario(shown) != write_scenario(draft->scenario);
+  shown.setup = attempt;
+  if (write_scenario(shown) == write_scenario(draft->scenario)) return std::nullopt;
+  return draft;
+}
+
+void set_previous_attempt(Workspace& workspace, ChallengePlay& play,
+                          std::optional<ShareLink> attempt) {
+  play.previous = std::move(attempt);
+  replace_draft(workspace, play, previous_suffix, play.previous);
+}
+
+void load_previous_attempt(Workspace& workspace, ChallengePlay& play) {
+  play.previous = find_draft(workspace, play.reference.id + previous_suffix);
+  // A figure's Start again opens the challenge without its draft.
+  if (workspace.is_figure) play.previous = decode_draft(workspace.saved, play.reference.id);
 }
 
 }  // namespace netsplit::ui

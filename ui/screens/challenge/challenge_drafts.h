@@ -1,6 +1,10 @@
 // Saves the player's attempt at each built-in challenge, so that opening another run loses nothing.
 #pragma once
 
+#include <optional>
+
+#include "core/library/share_link.h"
+
 namespace netsplit::ui {
 
 struct ChallengePlay;
@@ -10,8 +14,15 @@ struct Workspace;
 void save_draft(Workspace& workspace, const ChallengePlay& play);
 void discard_draft(Workspace& workspace, const ChallengePlay& play);
 
-// Whether the player has a draft of the open challenge that differs from the attempt shown, as
-// after opening somebody else's link.
-bool has_different_draft(Workspace& workspace, const ChallengePlay& play);
+// The player's draft of the open challenge, if it differs from this attempt. The draft differs from
+// the attempt shown after opening a link, and after an edit in another tab.
+std::optional<ShareLink> different_draft(Workspace& workspace, const ChallengePlay& play,
+                                         const Setup& attempt);
+
+ShareLink current_attempt(const Workspace& workspace, const ChallengePlay& play);
+// ChallengePlay::previous is saved beside the draft, so that it outlasts a reload.
+void set_previous_attempt(Workspace& workspace, ChallengePlay& play,
+                          std::optional<ShareLink> attempt);
+void load_previous_attempt(Workspace& workspace, ChallengePlay& play);
 
 }  // namespace netsplit::ui

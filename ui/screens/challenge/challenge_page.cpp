@@ -57,6 +57,7 @@ class ChallengeText {
       add_fix();
     for (std::size_t i = 0; i < play_.hints_shown && !is_solved(workspace_, play_); ++i)
       page_.hints.push_back(said(rules_.hints[i]));
+    add_earlier_work();
     add_options();
     add_pane();
     add_main_buttons();
@@ -294,6 +295,19 @@ class ChallengeText {
     }
   }
 
+  void add_earlier_work() {
+    if (play_.is_of_solution) return;
+    if (play_.previous)
+      page_.options.push_back(action("restore", t("Restore my previous attempt"), Icon::undo));
+    const SolvedChallenge* solved = workspace_.saved.solution_of(play_.reference.id);
+    if (solved == nullptr || is_solved(workspace_, play_)) return;
+    if (!page_.result && page_.is_at_start)
+      page_.earlier_success = t("You have already solved this challenge.");
+    // The answer "impossible" has no moves to show.
+    if (!play_.breaks() || solved->score > 0)
+      page_.options.push_back(action("accepted", t("Open my solution"), Icon::check));
+  }
+
   void add_options() {
     std::vector<ChallengeButton>& options = page_.options;
     const bool has_hint = play_.hints_shown < rules_.hints.size();
@@ -318,8 +332,7 @@ class ChallengeText {
           action("impossible", t("{} (+{} if wrong)", {t("It's impossible"), penalty_moves})));
     if (play_.breaks() && (!page_.result || page_.result->text != penalty_note()))
       page_.requirements.push_back(penalty_note());
-    if (play_.attempt != play_.reference.setup || !play_.code_error.empty())
-      options.push_back(action("reset", t("Start over"), Icon::restart));
+    if (play_.has_changes()) options.push_back(action("reset", t("Start over"), Icon::restart));
     if (has_editable_code(workspace_, play_) && !workspace_.host.edit_code)
       options.push_back(
           {"challenge.open", std::string(t("Open my edited script")), "open_file", Icon::folder});

@@ -43,6 +43,7 @@ struct ChallengePage {
   std::string position;  // "Break it · Consensus"
   std::string goal;
   std::string summary;
+  std::string earlier_success;  // empty unless the player has solved the challenge before
   std::string last_event;
   bool is_at_start = false;
   bool is_solved = false;

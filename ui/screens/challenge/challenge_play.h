@@ -12,6 +12,7 @@
 #include "core/explain/explanation.h"
 #include "core/jobs/job.h"
 #include "core/library/challenge/rules.h"
+#include "core/library/share_link.h"
 #include "ui/analysis/job_handle.h"
 
 namespace netsplit::ui {
@@ -44,7 +45,9 @@ struct ChallengePlay {
   std::size_t hints_shown = 0;
   Phrase code_error;  // why the editor's text is not the attempt's script
   bool shows_code_error = false;
-  std::int64_t resets = 0;  // the editor discards its text when this changes
+  std::int64_t resets = 0;            // the editor discards its text when this changes
+  bool is_restored = false;           // the latest reset has brought back `previous`
+  std::optional<ShareLink> previous;  // the attempt that Start over or another attempt has replaced
 
   Shown shown = Shown::attempt;
   bool is_of_solution = false;  // `replay` and the searches are about the challenge's solution
@@ -67,6 +70,7 @@ struct ChallengePlay {
 
   const Challenge& rules() const { return *reference.challenge; }
   bool breaks() const { return rules().kind == ChallengeKind::break_it; }
+  bool has_changes() const { return attempt != reference.setup || !code_error.empty(); }
   std::int64_t score() const { return replay.score + (has_penalty ? penalty_moves : 0); }
 };
 

@@ -401,9 +401,9 @@ void ChallengeScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   out.key("solved").flag(is_solved(workspace, play_));
   out.key("searching").flag(play_.job.is_running());
   out.key("playing").flag(play_.keeps_playing);
-  out.key("resets").number(play_.resets);
+  out.key("resets").number(play_.resets).key("is_restored").flag(play_.is_restored);
   out.key("result").text(result.heading).key("why").text(result.text).key("notes").open('[');
-  for (const std::string& note : {result.details, page.prompt}) {
+  for (const std::string& note : {page.earlier_success, result.details, page.prompt}) {
     if (!note.empty()) out.text(note);
   }
   for (const auto* notes : {&page.moves, &page.requirements, &page.hints, &page.pane_lines}) {

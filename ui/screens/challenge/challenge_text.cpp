@@ -23,6 +23,7 @@ class ChallengeColumn {
     if (!goal_follows) goal(page.goal);
     if (!summary_follows) text(page.summary, summary_ink);
     if (!goal_follows) gap();
+    if (!page.earlier_success.empty()) result({Tone::good, page.earlier_success, {}, {}});
     if (page.result) {
       ChallengeResult shown = *page.result;
       // Without the quoted requirement, the card leaves room for the steps.
