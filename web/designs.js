@@ -69,13 +69,16 @@
   function save(before, text, running) {
     if (before.text === text && before.running === running) return before;
     const stored = find(before.id);
-    const was_changed_elsewhere = stored && stored.text !== before.text;
+    const was_changed_elsewhere = stored && stored.text !== before.text && stored.text !== text;
     const id = was_changed_elsewhere ? new_id() : before.id;
     const { is_attempt } = before;
     if (!update(key_of(id), { text, running, is_attempt, address: undefined, at_ms: Date.now() }) && !has_warned) {
       has_warned = true;
       netsplit.say(netsplit.words('This browser cannot save your design, because its storage is full or disabled. ' +
         'Use Download to keep a copy.'));
+    } else if (was_changed_elsewhere && !is_attempt) {
+      netsplit.say(netsplit.words('Another tab has changed this design, so My designs now has both versions. This one is “{}”.',
+        unique_names().get(id)));
     }
     return { id, text, running, is_attempt };
   }

@@ -270,6 +270,21 @@ lab.test('the saved work of an earlier release reopens the editor', async (at) =
   await editor_shows(at, `${source}// newer\n(`);
 }, { ...options, expected: /favicon|404/ });
 
+lab.test('editing a design that another tab has changed keeps both versions, and says so', async (at) => {
+  await begin(at, 'checkout', 'Checkout');
+  const shared = await append(at, '// shared');
+  await lists(at, ['Checkout']);
+  const other = await at.new_page();
+  await other.open();
+  await other.page.evaluate((id) => netsplit.open_design(id), (await designs(at))[0].id);
+  await editor_shows(other, shared);
+  const theirs = await append(other, ' theirs');
+  await at.until(() => at.page.evaluate((source) => netsplit.designs.all()[0].text === source, theirs), 'the other tab saves');
+  const mine = await append(at, ' mine');
+  await at.page.locator('#notice', { hasText: 'This one is “Checkout (2)”' }).waitFor();
+  assert.deepEqual(await at.page.evaluate(() => netsplit.designs.all().map(({ text }) => text)), [mine, theirs]);
+}, options);
+
 lab.test('a browser that refuses to save a design says so once', async (at) => {
   await begin(at, 'checkout', 'Checkout');
   await at.page.evaluate(() => {
