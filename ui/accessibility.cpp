@@ -452,6 +452,7 @@ void write_ui_state(JsonBuilder& out, const Workspace& workspace) {
   out.key("language").text(languages[static_cast<std::size_t>(language())].code);
   out.key("form").text(enumerator_name_of(workspace.places.form));
   out.key("screen").text(enumerator_name_of(workspace.screen->kind()));
+  out.key("is_page").flag(is_page(workspace.screen->kind()));
   out.key("title").text(workspace.screen_title);
   out.key("view").text(released_view(workspace));
   const bool toasting = workspace.toast.is_shown(workspace.now_s);

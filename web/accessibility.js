@@ -437,11 +437,16 @@
   function announce(state, view) {
     const listed = view === 'start' ? [] : staged_buttons(state);
     netsplit.announce_focus(state.focused && (listed.find(({ name }) => name === state.focus) ?? state.focused), state.selected_word);
-    if (view === 'start') netsplit.announce_news(state.home?.feed[0] ?? '', true);
+    if (state.history) netsplit.announce_news(state.history.verdict, false);
+    else if (view === 'start') netsplit.announce_news(state.home?.feed[0] ?? '', true);
     else if (state.playground && state.playground.status !== 'working')
       netsplit.announce_news(`${state.playground.headline}. ${state.playground.sentence}`, state.playing);
     else if (view === 'lab' || state.lesson?.closing_stage) netsplit.announce_news(state.live.feed[0] ?? '', state.playing);
   }
+
+  // The first screen has no title in its top bar, and a dialog replaces its outline.
+  const page_title = ({ title, outline }) =>
+    title || outline.find(({ role }) => role === 'title')?.label || words('A laboratory for distributed systems');
 
   function show(state) {
     if (state.language !== netsplit.language) netsplit.speak(state.language);
@@ -452,9 +457,8 @@
     if (!state.open) return;
     netsplit.follow_as_guest(state);
     netsplit.editor?.follow(state);
-    const view = state.overlay === 'start' ? 'start' : state.view;
-    const start_title = view === 'start' && state.outline.find(({ role }) => role === 'title')?.label;
-    const title = start_title || state.design?.title || state.scenario.title || state.scenario.id;
+    const view = state.is_page ? 'start' : state.view;
+    const title = state.is_page ? page_title(state) : state.design?.title || state.scenario.title || state.scenario.id;
     const whole_title = words('{} – Netsplit', title);
     if (document.title !== whole_title) document.title = whole_title;
     const successor = { lesson: 'mirror-lesson-title', challenge: 'mirror-challenge-goal' }[view] ?? 'mirror-title';

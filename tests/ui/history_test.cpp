@@ -46,6 +46,20 @@ TEST_CASE("history: a dropped file is judged and its misfit chosen; Back leads t
   }
 }
 
+TEST_CASE("history: the outline has the verdict and its reasons, or else the error") {
+  Harness window = window_of(1280, 800);
+  const auto says = [&](std::string_view words) {
+    return window.seen()["outline"].dump().find(words) != std::string::npos;
+  };
+  REQUIRE(window.app->open_file(stale, "stale.edn").ok());
+  window.frames(3);
+  for (const char* words : {"Invalid", "Not linearizable", "could only be 2"})
+    CHECK_MESSAGE(says(words), words);
+  REQUIRE(window.app->open_file("{:process 0, :type :invoke, :f", "cut.edn").ok());
+  window.frames(3);
+  CHECK(says("This history cannot be checked"));
+}
+
 TEST_CASE("history: Share copies the result as text") {
   Harness window = window_of(390, 844);
   REQUIRE(window.app->open_file(stale, "stale.edn").ok());

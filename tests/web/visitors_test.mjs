@@ -73,6 +73,14 @@ lab.test('share offers a link, code for a page, a picture and a video', async (a
   assert.match((await film).suggestedFilename(), /^netsplit\.(webm|mp4)$/);
 }, clipboard);
 
+async function text_view_is_about(at, title) {
+  await at.until(async () => await at.page.title() === `${title} – Netsplit`, `the tab's title is ${title}`);
+  await at.focus('#mirror-title');
+  const text = await at.page.locator('#mirror').innerText();
+  assert.ok(text.startsWith(title), text);
+  assert.doesNotMatch(text, /Holds|Undecided|alice/);
+}
+
 lab.test('a recorded history is judged, packed as people keep it, and larger than a link could be', async (at) => {
   const operations = ['process,type,f,value'];
   for (let i = 1; i <= 8000; ++i) {
@@ -83,6 +91,16 @@ lab.test('a recorded history is judged, packed as people keep it, and larger tha
   const state = await at.shows((seen) => seen.history?.text, 'the Worker has judged it');
   assert.match(state.history.text, /Not linearizable/);
   assert.equal(state.history.misfits, 1);
+  await text_view_is_about(at, 'history.csv.gz');
+  await at.page.locator('#mirror-start h2', { hasText: 'Invalid' }).waitFor({ state: 'attached' });
+});
+
+lab.test('the text view of the catalogue and the first screen omits the previous run, also behind a dialog', async (at) => {
+  await at.command('start', 'challenges');
+  await text_view_is_about(at, 'Catalogue');
+  await at.command('start');
+  await at.press('share');
+  await text_view_is_about(at, 'A laboratory for distributed systems');
 });
 
 lab.test('a printed page is the run', async (at) => {

@@ -24,8 +24,13 @@ Verdict verdict_of(check::Ruling ruling) {
   return {t("Invalid"), Icon::cross, palette().vermilion};
 }
 
+std::string_view headline_of(const OpenHistory& history) {
+  if (history.job.is_running()) return t("Checking the history …");
+  return history.view ? verdict_of(history.view->ruling).word : t("This history cannot be checked");
+}
+
 // Line by line, each as far to the right as it was indented.
-void sentences(Column& column, std::string_view text) {
+void sentences(Controls& controls, Column& column, std::string_view text) {
   ImDrawList* list = ImGui::GetWindowDrawList();
   while (!text.empty()) {
     const std::string_view line = text.substr(0, text.find('\n'));
@@ -40,6 +45,7 @@ void sentences(Column& column, std::string_view text) {
     column.advance(draw::paragraph(list, column.x() + left, column.y(), column.width() - left,
                                    Type::body, ink, line.substr(indent)) +
                    px(2));
+    controls.add_text(OutlineRole::text, line.substr(indent));
   }
 }
 
@@ -236,12 +242,13 @@ void HistoryScreen::results(Workspace& workspace, const Rect& rect) {
   const float margin = px(16);
   const float width = std::min(rect.w - 2 * margin, px(560));
   Column column(rect.x + margin, rect.y + px(14) - ImGui::GetScrollY(), width);
+  workspace.controls.add_text(OutlineRole::heading, headline_of(history_));
   if (history_.job.is_running()) {
-    column.paragraph(Type::body, palette().text, t("Checking the history …"));
+    column.paragraph(Type::body, palette().text, headline_of(history_));
   } else if (!history_.view) {
-    column.paragraph(Type::title, palette().vermilion, t("This history cannot be checked"));
+    column.paragraph(Type::title, palette().vermilion, headline_of(history_));
     column.skip(8);
-    sentences(column, translated(history_.error));
+    sentences(workspace.controls, column, translated(history_.error));
   } else {
     verdict(workspace, column);
   }
@@ -260,8 +267,8 @@ void HistoryScreen::verdict(Workspace& workspace, Column& column) {
                 Type::title, said.ink, said.word);
   column.skip(8);
   misfits(workspace, column);
-  chosen(column);
-  sentences(column, translated(view.text));
+  chosen(workspace.controls, column);
+  sentences(workspace.controls, column, translated(view.text));
   const float h = px(workspace.places.form == Form::narrow ? 44 : 32);
   if (!view.first_value.empty()) {
     column.skip(8);
@@ -297,7 +304,7 @@ void HistoryScreen::misfits(Workspace& workspace, Column& column) {
   column.skip(8);
 }
 
-void HistoryScreen::chosen(Column& column) const {
+void HistoryScreen::chosen(Controls& controls, Column& column) const {
   if (history_.chosen < 0) {
     column.paragraph(Type::caption, palette().muted,
                      t("Click an operation to see which results it could have returned."));
@@ -306,6 +313,8 @@ void HistoryScreen::chosen(Column& column) const {
   }
   const HistoryBar& bar = history_.view->bars[static_cast<std::size_t>(history_.chosen)];
   const OperationStyle style = style_of(look_of(bar.look));
+  controls.add_text(OutlineRole::text,
+                    translated_operation(bar.label) + ": " + std::string(style.word));
   column.begin_card(with_alpha(style.ink, 0.7f));
   column.paragraph(Type::strong, palette().text, translated_operation(bar.label));
   column.paragraph(Type::caption, style.ink, style.word);
@@ -317,7 +326,7 @@ void HistoryScreen::chosen(Column& column) const {
   if (history_.asking.is_running()) {
     column.paragraph(Type::body, palette().muted, t("Computing the possible results …"));
   } else {
-    sentences(column, translated(history_.answer));
+    sentences(controls, column, translated(history_.answer));
   }
   column.end_card();
 }
@@ -331,6 +340,7 @@ std::optional<std::string> HistoryScreen::shared_text() const {
 
 void HistoryScreen::write_mirror(JsonBuilder& out, Workspace& /*workspace*/) {
   out.key("history").open('{').key("source").text(history_.request.source);
+  out.key("verdict").text(headline_of(history_));
   out.key("working").flag(is_working()).key("error").text(translated(history_.error));
   if (history_.view) {
     out.key("ruling").text(enumerator_name_of(history_.view->ruling));

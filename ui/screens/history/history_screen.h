@@ -42,7 +42,7 @@ class HistoryScreen : public PageScreen {
   void results(Workspace& workspace, const Rect& rect);
   void verdict(Workspace& workspace, Column& column);
   void misfits(Workspace& workspace, Column& column);
-  void chosen(Column& column) const;
+  void chosen(Controls& controls, Column& column) const;
   void explain() const;
   void choose_next(Workspace& workspace, bool back);
 
