@@ -375,14 +375,18 @@
       sweep: words('{} of {} seeds, {} failing', task.done, task.total, task.failing),
       judge: words('{} steps run', task.done),
     })[task.kind] ?? words('{} runs tried', task.done);
-    const has_violation = task.findings.some((finding) => finding.standing === 'violated');
+    // The other checks also count as stale while their own counterexample is open.
+    const is_outdated = task.stale && (task.kind === 'verify' || !checker.found);
+    const findings = is_outdated ? [] : task.findings;
+    const has_violation = findings.some((finding) => finding.standing === 'violated');
     set_text(status, task.running ? words('Running: {}, {}', done(), seconds(task.elapsed_ms * 1000)) :
+      is_outdated ? words('The code or the run has changed since the last check.') :
       task.error || [task.cancelled && !has_violation ? words('Cancelled') : task.headline, ...task.coverage.map((line) => line.label + ': ' + line.text)]
         .filter(Boolean).join('. '));
     by_id('mirror-check-cancel').hidden = !task.running;
     by_id('mirror-check-back').hidden = !checker.found;
     set_value(by_id('mirror-check-kind'), checker.shown);
-    set_list(by_id('mirror-findings'), task.findings, () => row(1, 2), (item, finding) => {
+    set_list(by_id('mirror-findings'), findings, () => row(1, 2), (item, finding) => {
       const index = task.findings.indexOf(finding);
       set_text(item.children[0], finding.name + ': ' + finding.verdict + '. ' + finding.sentence +
         (finding.why ? ' ' + words('Why: {}', finding.why) : ''));

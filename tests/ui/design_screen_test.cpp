@@ -116,7 +116,8 @@ TEST_CASE("design: Verify opens the finding, which stays through edits until the
   CHECK(designer.marks("tried", charge));
 
   designer.types(fixed_checkout() + "// a comment\n");
-  CHECK(designer.draws("This verdict is about an earlier version"));
+  CHECK(designer.draws("Not verified: the design has changed"));
+  CHECK_FALSE(designer.draws("Done: proved"));
   CHECK_FALSE(designer.marks("tried", charge));
   designer.types(checkout());
   CHECK(designer.design("shows") == "steps");

@@ -141,6 +141,9 @@ lab.test('while the code has an error, Verify says so and does not report on the
   await at.replace_code(source);
   await at.press('check.start');
   await verify_ends_with(at, /charged.at.most.once is violated/i);
+  await append(at, 'oops ( (');
+  await at.page.locator('#mirror-check-status', { hasText: 'has changed since' }).waitFor({ state: 'attached' });
+  assert.equal(await at.page.locator('#mirror-findings li').count(), 0);
 }, options);
 
 lab.test('on a phone, Verify leads back to code that has an error', async (at) => {

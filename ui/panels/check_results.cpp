@@ -363,12 +363,10 @@ void checker_results(Workspace& workspace, Column& column) {
   column.skip(4);
   const std::string_view outdated = why_outdated(workspace, kind);
   const bool is_outdated = !outdated.empty();
-  if (is_outdated) {
-    signed_text(column, {Icon::warning, p.orange}, Type::body, outdated);
-    column.skip(8);
-  }
-  signed_text(column, verdict_sign(result, is_outdated), Type::title,
-              headline_text(result.headline));
+  if (is_outdated)
+    signed_text(column, {Icon::warning, p.orange}, Type::title, outdated);
+  else
+    signed_text(column, verdict_sign(result, false), Type::title, headline_text(result.headline));
   column.skip(10);
   if (task.of_found && !is_of_this_run(workspace, kind)) {
     column.paragraph(Type::caption, p.muted, t("This result is for the run that a check found."));

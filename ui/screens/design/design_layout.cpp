@@ -14,8 +14,7 @@ namespace {
 
 // The result in one line, for a phone that shows the code.
 std::optional<DesignNotice> result_summary(const Workspace& workspace, const DesignLoop& loop) {
-  if (loop.state().page == ResultPage::verdict)
-    return outdated_notice(workspace, loop).value_or(verdict_headline(workspace, loop));
+  if (loop.state().page == ResultPage::verdict) return verdict_headline(workspace, loop);
   if (std::optional<DesignNotice> notice = steps_notice(workspace, loop)) return notice;
   const Explanation* explanation = workspace.sequence.explanation.get();
   if (explanation == nullptr) return std::nullopt;

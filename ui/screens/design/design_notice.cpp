@@ -168,17 +168,6 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
                       "design:comparison"};
 }
 
-std::optional<DesignNotice> outdated_notice(const Workspace& workspace, const DesignLoop& loop) {
-  if (!workspace.code_error.empty()) return code_error_notice();
-  if (loop.current_verdict(workspace) != nullptr) return std::nullopt;
-  if (loop.state().verdict->design.setup.code == workspace.scenario.setup.code)
-    return DesignNotice{Icon::warning, palette().orange,
-                        std::string(t("This result is for the run before you changed it."))};
-  return DesignNotice{Icon::warning, palette().orange,
-                      std::string(t("This verdict is about an earlier version of the code")),
-                      std::string(t("Press Verify to search the edited code."))};
-}
-
 std::optional<DesignNotice> steps_notice(const Workspace& workspace, const DesignLoop& loop) {
   if (!workspace.code_error.empty()) return code_error_notice();
   if (loop.throws_by_itself()) {

@@ -21,8 +21,6 @@ struct DesignNotice {
 
 // What became of the finding in the current code. Empty without a finding, or before any edit.
 std::optional<DesignNotice> replay_notice(const Workspace& workspace, const DesignLoop& loop);
-// Why the verdict is not about the code in the editor. Empty if it is.
-std::optional<DesignNotice> outdated_notice(const Workspace& workspace, const DesignLoop& loop);
 // The notice above the steps. Empty while a finding speaks for itself.
 std::optional<DesignNotice> steps_notice(const Workspace& workspace, const DesignLoop& loop);
 

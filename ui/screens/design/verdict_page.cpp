@@ -73,7 +73,6 @@ class VerdictPage {
         shows_details_(loop.state().shows_details || !is_pass_) {}
 
   std::string draw() {
-    notice(outdated_notice(workspace_, loop_));
     headline();
     properties();
     if (!shows_details_ && result_.outcome != VerifyOutcome::only_as_written) {
@@ -121,6 +120,7 @@ class VerdictPage {
     const Zoom larger(is_narrow_ ? 1.1f : 1.3f);
     const DesignNotice line = verdict_headline(workspace_, loop_);
     signed_line(line.icon, line.ink, Type::title, line.ink, line.title, column_.width());
+    text(px(22), column_.width() - px(22), Type::caption, palette().text, line.text);
     column_.skip(8);
   }
 
@@ -327,6 +327,12 @@ class VerdictPage {
 }  // namespace
 
 DesignNotice verdict_headline(const Workspace& workspace, const DesignLoop& loop) {
+  if (loop.current_verdict(workspace) == nullptr) {
+    return {Icon::warning, palette().orange,
+            std::string(workspace.code_error.empty() ? t("Not verified: the design has changed")
+                                                     : t("Not verified: the code has an error")),
+            std::string(t("The results below are about an earlier version."))};
+  }
   const JobResult& result = loop.state().verdict->result;
   const VerdictSign sign = verdict_sign(result, is_verdict_doubtful(workspace, loop));
   const bool is_contradicted =
