@@ -20,10 +20,16 @@ export const title = "The usual idempotency snippet";
 /** @param {number} call */
 const orderOf = (call) => call < 3 ? 1 : 2;
 
+// The customer takes any error other than a timeout or a server error as a refusal.
+/** @param {Failure} failure */
+function refuse({ code }) {
+  throw new Failure(code, { unknown: code === "timeout" || code === "server error" });
+}
+
 export const scenario = design({
   customer: Client.with({
     calls: 3, every: "500ms", attempts: 1,
-    call: ({ shop }, call) => shop.Pay({ order: orderOf(call), key: `k${orderOf(call)}` }),
+    call: ({ shop }, call) => shop.Pay({ order: orderOf(call), key: `k${orderOf(call)}` }).catch(refuse),
   }),
   shop: Shop, redis: Cache, bank: Payments,
 }, {
@@ -33,7 +39,7 @@ export const scenario = design({
 /** @type {Properties} */
 export const always = {
   chargedOnce: atMostOnce(({ bank }) => bank.charged, (order) => `Order ${order} was charged twice.`),
-  // Only a timeout may leave an order unpaid.
+  // Only an unknown outcome may leave an order unpaid.
   ordersArePaid({ parts: { bank, customer: { confirmed, refused, unknown } } }) {
     if (confirmed.length + refused.length + unknown.length < 3) return;
     const unpaid = [...confirmed, ...refused].map(orderOf).find((order) => !bank.charged.includes(order));

@@ -307,7 +307,44 @@ TEST_CASE("design: a pass marks the call that never ran, and an error makes it o
   CHECK_FALSE(designer.app->change_code(source + "(", CodeChange::typed));
   designer.clicks("check");
   CHECK(designer.design("verdict") == "outdated");
-  CHECK(designer.draws("The code has an error"));
+  CHECK(designer.draws("Not verified: the code has an error"));
+  CHECK_FALSE(designer.draws("Done"));
+}
+
+TEST_CASE("design: a figure offers its fix only if the fix repairs the reader's code") {
+  Designer designer(1000, 720);
+  designer.does("embed:figure");
+  REQUIRE(designer.app->open_address("#fig-snippet"));
+  designer.does("check_set:seconds=30");  // every search below ends by itself
+  const std::string snippet = *designer.app->code();
+  const auto verify = [&](const std::string& source) {
+    designer.types(source);
+    designer.clicks("check");
+  };
+  const auto reserving = [&](const std::string& refusal) {
+    return replaced(snippet, "if (saved) return saved;",
+                    "if (saved) return saved;\n"
+                    "if (!await redis.set(`!${key}`, 1, { ifAbsent: true })) " +
+                        refusal);
+  };
+  // A crash after the reservation leaves the order unpaid, whatever the shop then responds.
+  for (const char* refusal :
+       {"return 'pending';", "throw new Failure('busy', { unknown: true });"}) {
+    CAPTURE(refusal);
+    verify(reserving(refusal));
+    CHECK(designer.design("finding") == "orders_are_paid");
+    CHECK(designer.draws("The one-line fix does not pass in this version"));
+    CHECK_FALSE(designer.draws("Apply the fix"));
+  }
+  bool has_restarted = false;
+  designer.app->workspace().host.restart_figure = [&] { has_restarted = true; };
+  designer.clicks("design:restart");
+  CHECK(has_restarted);
+
+  verify(replaced(snippet, "{ ttl: ", "{ ifAbsent: true, ttl: "));
+  designer.clicks("design:fix");
+  CHECK(designer.draws("Done: proved"));
+  CHECK(designer.app->code()->find("ifAbsent") != std::string::npos);
 }
 
 TEST_CASE("design: an address reopens the finding, also after the edit that makes it pass") {

@@ -70,6 +70,11 @@ bool are_all_violated(const Workspace& workspace, const JobResult& result) {
   });
 }
 
+bool is_passing(const JobResult& result) {
+  return result.standing == PropertyStatus::holds && result.outcome != VerifyOutcome::not_tested &&
+         result.outcome != VerifyOutcome::only_as_written;
+}
+
 ReplayedFinding replayed_from(const Result<JobNews>& news, const Scenario& design) {
   ReplayedFinding replayed{
       ReplayOutcome::no_longer_applies, design.setup, design, {}, error_of(news)};
@@ -140,6 +145,7 @@ bool DesignLoop::advance(Workspace& workspace) {
     state_.page = ResultPage::steps;
   const bool has_replayed = follow_replay(workspace);
   if (wants_finding_ && current_replay() != nullptr) open_replayed(workspace);
+  if (workspace.is_figure && workspace.host.jobs) try_proposed_fix(workspace);
   // The previous steps stay on the screen until those of the edited code are known.
   workspace.sequence.is_frozen = wants_finding_ && workspace.sequence.explanation;
   if (!state_.shows_run && !workspace.sequence.is_open) open_sequence(workspace);
@@ -283,6 +289,8 @@ void DesignLoop::forget_results(Workspace& workspace) {
 void DesignLoop::after_edit(Workspace& workspace) {
   edited_s_ = workspace.now_s;
   job_.cancel();
+  fix_job_.cancel();
+  fix_.reset();
   if (state_.page == ResultPage::comparison) state_.page = ResultPage::steps;
   if (state_.shows_run) return;
   wants_finding_ = state_.finding.has_value();
@@ -313,6 +321,24 @@ bool DesignLoop::follow_replay(Workspace& workspace) {
   request.property = finding.property;
   job_ = JobHandle(*workspace.host.jobs, write_job(request));
   return false;
+}
+
+void DesignLoop::try_proposed_fix(Workspace& workspace) {
+  if (const std::optional<Result<JobNews>> news = fix_job_.take_news();
+      news && !fix_job_.is_running()) {
+    const bool works = news->ok() && news->value().result && is_passing(*news->value().result);
+    fix_->outcome = works ? FixTrial::Outcome::works : FixTrial::Outcome::fails;
+  }
+  if (fix_trial() != nullptr || current_replay() == nullptr || !current_replay()->fails()) return;
+  const std::optional<ProposedFix> fix = proposed_fix(*design_.code.text);
+  if (!fix) return;
+  JobRequest request = request_for(workspace, JobKind::verify);
+  const Result<Scenario> fixed = with_script(request.scenario, fix->source);
+  fix_ = {design_, *fix, fixed ? FixTrial::Outcome::pending : FixTrial::Outcome::fails};
+  fix_job_.cancel();
+  if (!fixed) return;
+  request.scenario = fixed.value();
+  fix_job_ = JobHandle(*workspace.host.jobs, write_job(request));
 }
 
 void DesignLoop::open_replayed(Workspace& workspace) {

@@ -12,6 +12,7 @@
 #include "core/run/timeline.h"
 #include "ui/analysis/job_handle.h"
 #include "ui/screens/design/design_state.h"
+#include "ui/workspace/code_edit.h"
 
 namespace netsplit::ui {
 
@@ -19,6 +20,14 @@ struct Workspace;
 
 // Whether the open run has faults, nodes or other settings that its code does not declare.
 bool departs_from_code(const Workspace& workspace);
+
+// The verification of a proposed fix, which may not suit code that the reader has edited.
+struct FixTrial {
+  enum class Outcome : std::uint8_t { pending, works, fails };
+  Setup design;  // without the fix
+  ProposedFix fix;
+  Outcome outcome = Outcome::pending;
+};
 
 class DesignLoop {
  public:
@@ -58,7 +67,9 @@ class DesignLoop {
   bool is_settled() const { return !wants_result_ && (!wants_finding_ || throws_by_itself_); }
   // The code throws in the design's own run, as half-typed code does. The finding then waits.
   bool throws_by_itself() const { return throws_by_itself_; }
-  bool has_job() const { return job_.is_running(); }
+  bool has_job() const { return job_.is_running() || fix_job_.is_running(); }
+  // Null unless a figure's current code fails and proposes a fix.
+  const FixTrial* fix_trial() const { return fix_ && fix_->design == design_ ? &*fix_ : nullptr; }
   // Null unless they are about the current code.
   const ReplayedFinding* current_replay() const;
   const DesignVerdict* current_verdict(const Workspace& workspace) const;
@@ -77,6 +88,7 @@ class DesignLoop {
   void take_verdict(Workspace& workspace);
   bool follow_replay(Workspace& workspace);
   void open_replayed(Workspace& workspace);
+  void try_proposed_fix(Workspace& workspace);
 
   DesignState& state_;
   Setup design_;  // of the current code
@@ -87,6 +99,8 @@ class DesignLoop {
   bool has_opened_finding_ = false;  // of the latest verification
   double edited_s_ = -1e9;
   JobHandle job_;
+  std::optional<FixTrial> fix_;
+  JobHandle fix_job_;
 };
 
 }  // namespace netsplit::ui

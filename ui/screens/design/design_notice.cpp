@@ -85,6 +85,21 @@ std::optional<DesignNotice> other_verdicts_notice(const DesignVerdict& verdict,
   return notice;
 }
 
+DesignNotice fix_notice(const FixTrial& trial) {
+  if (trial.outcome == FixTrial::Outcome::pending)
+    return {Icon::search, palette().muted, std::string(t("Testing a fix")), trial.fix.line};
+  if (trial.outcome == FixTrial::Outcome::works) {
+    return {Icon::pencil,   palette().sky,      std::string(t("The fix is one line")),
+            trial.fix.line, t("Apply the fix"), "design:fix"};
+  }
+  return {Icon::cross,
+          palette().vermilion,
+          std::string(t("The one-line fix does not pass in this version")),
+          std::string(t("Start again to undo your edits.")),
+          t("Start again"),
+          "design:restart"};
+}
+
 // Empty unless exactly one line of the edited code is new.
 std::string only_new_line(const Code& before, const Code& after) {
   const std::string old_lines = "\n" + *before.text + "\n";
@@ -184,11 +199,7 @@ std::optional<DesignNotice> steps_notice(const Workspace& workspace, const Desig
   if (task.job.is_running() && verdict == nullptr) return progress_notice(task.progress);
   if (!loop.state().finding) return unverified_notice(workspace);
   const ReplayedFinding* replayed = loop.current_replay();
-  if (const auto fix = workspace.is_figure ? proposed_fix(*code_of(workspace)) : std::nullopt;
-      fix && replayed != nullptr && replayed->fails()) {
-    return DesignNotice{Icon::pencil, palette().sky,      std::string(t("The fix is one line")),
-                        fix->line,    t("Apply the fix"), "design:fix"};
-  }
+  if (const FixTrial* trial = loop.fix_trial()) return fix_notice(*trial);
   if (verdict != nullptr && replayed != nullptr && replayed->fails())
     return other_verdicts_notice(*verdict, loop);
   return replay_notice(workspace, loop);

@@ -179,11 +179,15 @@ std::optional<Status> DesignScreen::command(Workspace& workspace, std::string_vi
     state_.shows_details = !state_.shows_details;
     return Done{};
   }
-  if (const auto fix = name == "design" && argument == "fix" && workspace.is_figure
-                           ? proposed_fix(*code_of(workspace))
-                           : std::nullopt) {
-    if (Status changed = change_code(workspace, fix->source, CodeChange::typed); !changed)
-      return changed;
+  if (name == "design" && argument == "restart" && workspace.host.restart_figure) {
+    workspace.host.restart_figure();
+    return Done{};
+  }
+  const FixTrial* trial = loop_.fix_trial();
+  if (name == "design" && argument == "fix" && trial != nullptr &&
+      trial->outcome == FixTrial::Outcome::works) {
+    const std::string fixed = trial->fix.source;  // the edit discards the trial
+    if (Status changed = change_code(workspace, fixed, CodeChange::typed); !changed) return changed;
     if (workspace.host.edit_code) workspace.host.edit_code({});  // the editor takes the new text
     return result_command(workspace, "verify", {});
   }
