@@ -1,10 +1,13 @@
 // The sequence diagram in the window: how it opens, steps and is copied.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <string>
+#include <vector>
 
 #include "core/library/library.h"
 #include "core/verify/findings/found_scenario.h"
+#include "tests/ui/drawn_text.h"
 #include "tests/ui/harness.h"
 #include "ui/diagrams/sequence/sequence_layout.h"
 
@@ -42,6 +45,23 @@ TEST_CASE("sequence: a counterexample opens on its violation, and the run follow
     window.frames(2);
     CHECK(window.seen()["sequence"]["row"] == opened["sequence"]["rows"].size() - 3);
   }
+}
+
+TEST_CASE("sequence: a counterexample opens with its fault in view, and Next reaches its end") {
+  Harness window(390, 600);
+  const auto shows_fault = [] {
+    const std::vector<DrawnText> texts = TextReader::read_frame();
+    return std::any_of(texts.begin(), texts.end(), [](const DrawnText& drawn) {
+      return drawn.text.starts_with("alice is paused") && drawn.clip.Contains(drawn.bounds);
+    });
+  };
+  REQUIRE(window.app->open_link(counterexample_link()).ok());
+  window.frames(10);
+  CHECK(shows_fault());
+  REQUIRE(window.press("sequence.back"));
+  REQUIRE(window.press("sequence.next"));
+  window.frames(3);
+  CHECK_FALSE(shows_fault());
 }
 
 TEST_CASE("sequence: an experiment opens on its network, and Explain leads to the diagram") {

@@ -1,7 +1,9 @@
 #include "ui/diagrams/sequence/sequence_rows.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
+#include <vector>
 
 #include "ui/text/translation.h"
 
@@ -27,6 +29,18 @@ void SequenceRows::reveal(Focus focus, const Rect& body) {
                            ? content_height(body.w)
                            : wanted.bottom();
   scroll_.y = std::min(std::max(scroll_.y, bottom - body.h), wanted.y);
+  scroll_.x = drawing_->focus_x(row) - body.w / 2;
+}
+
+// Scrolls back to the first fault, or without one to the first step that the violation is about.
+void SequenceRows::reveal_cause(const Rect& body) {
+  const std::vector<ExplainedStep>& steps = explanation_->steps;
+  auto cause = std::find_if(steps.begin(), steps.end(), std::mem_fn(&ExplainedStep::is_fault));
+  if (cause == steps.end())
+    cause = std::find_if(steps.begin(), steps.end(), std::mem_fn(&ExplainedStep::is_evidence));
+  if (cause == steps.end()) return;
+  const auto row = static_cast<std::size_t>(cause - steps.begin());
+  scroll_.y = std::min(scroll_.y, drawing_->row_rect(row).grown(px(24)).y);
   scroll_.x = drawing_->focus_x(row) - body.w / 2;
 }
 
@@ -71,8 +85,11 @@ std::optional<std::size_t> SequenceRows::frame(
     drawing_.emplace(*explanation_, rect.w);
   }
   const Rect body = Rect::between({rect.x, rect.y + drawing_->names_height()}, rect.max());
+  const bool opens_at_violation = !revealed_row_ && !explanation_->property.empty() &&
+                                  !focus.prefers_end && focus.row + 1 >= explanation_->steps.size();
   if (std::exchange(revealed_row_, focus.row) != focus.row && focus.row < drawing_->row_count())
     reveal(focus, body);
+  if (opens_at_violation) reveal_cause(body);
   scroll(body);
   drawing_->draw_names(ImGui::GetWindowDrawList(), {rect.x - scroll_.x, rect.y});
   draw_rows(focus, body);

@@ -27,6 +27,7 @@ class SequenceRows {
  private:
   float content_height(float width) const;
   void reveal(Focus focus, const Rect& body);
+  void reveal_cause(const Rect& body);
   void scroll(const Rect& body);
   void draw_rows(Focus focus, const Rect& body) const;
 
