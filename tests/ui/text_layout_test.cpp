@@ -29,10 +29,7 @@ std::set<std::string> layout_faults() {
   for (DrawnText& one : texts) {
     if (one.bounds.Min.x + slack < one.clip.Min.x || one.bounds.Max.x - slack > one.clip.Max.x)
       faults.insert("clipped in " + one.window + ": " + one.text);
-    // The inspector shortens a record such as "term=1, value=2, …", which can have any length.
-    const bool is_record =
-        (one.window == "right" || one.window == "focus") && one.text.find('=') != std::string::npos;
-    if (one.text.ends_with("…") && one.text != "…" && !is_record)
+    if (one.text.ends_with("…") && one.text != "…")
       faults.insert("cut short in " + one.window + ": " + one.text);
     one.bounds.ClipWithFull(one.clip);
     one.bounds.Expand(-slack);

@@ -44,7 +44,9 @@ std::vector<Leaf> leaves_of(const Scene& scene, const Row& state) {
       const std::size_t shown = std::min<std::size_t>(row.children.size(), log_cells_max);
       for (std::size_t i = row.children.size() - shown; i < row.children.size(); ++i) {
         const Row& entry = row.children[i];
-        std::string text = message_label({}, entry);
+        std::string text;
+        for (const std::string& part : describe_message({}, entry).parts)
+          text += (text.empty() ? "" : ", ") + part;
         if (text.empty()) text = field_value(entry);
         leaves.push_back({name + " " + entry.name, std::move(text), row.hint, store, name, false});
       }
@@ -89,6 +91,13 @@ std::string end_of_path(std::string path, float width) {
   return path;
 }
 
+// Draws the text in the row from `x` on. A text that does not fit there wraps below the row.
+void whole_text(Column& column, const Rect& row, float x, Type type, ImU32 ink,
+                std::string_view text) {
+  if (draw::text_width(type, text) > row.right() - x) return column.paragraph(type, ink, text);
+  draw::text_in(ImGui::GetWindowDrawList(), {x, row.y, row.right() - x, row.h}, type, ink, text);
+}
+
 void state_rows(Workspace& workspace, Column& column, float share, const std::vector<Leaf>& now,
                 const std::vector<Leaf>& before, Store store) {
   const Scene& scene = workspace;
@@ -113,14 +122,13 @@ void state_rows(Workspace& workspace, Column& column, float share, const std::ve
       r.w -= px(18);
     }
     const float value_x = r.x + std::round(column.width() * share);
-    draw::text_in(list, {value_x, r.y, r.right() - value_x, r.h}, Type::mono, value_ink(leaf),
-                  leaf.text);
+    whole_text(column, r, value_x, Type::mono, value_ink(leaf), leaf.text);
     if (!changed) continue;
     const float x = value_x + draw::text_width(Type::mono, leaf.text) + px(10);
-    if (r.right() - x > px(30)) {
-      draw::text_in(list, {x, r.y, r.right() - x, r.h}, Type::mono_small, p.muted,
-                    "\xE2\x86\x90 " + old->text);
-    }
+    const std::string previous = "\xE2\x86\x90 " + old->text;
+    // During playback, a further line would move the rows below it at every step.
+    if (!workspace.is_playing() || draw::text_width(Type::mono_small, previous) <= r.right() - x)
+      whole_text(column, r, x, Type::mono_small, p.muted, previous);
   }
 }
 
@@ -140,9 +148,10 @@ void last_output(Workspace& workspace, Column& column, std::string_view line) {
 void clock_rows(const Scene& scene, Column& column, float share, const NodeView& view) {
   const Palette& p = palette();
   const auto row = [&](std::string_view name, std::string_view value) {
-    return column.row(name, value, p.text, Type::mono, share);
+    const Rect r = column.row(name, {}, 0, Type::mono, share);
+    whole_text(column, r, r.x + std::round(r.w * share), Type::mono, p.text, value);
+    return r;
   };
-  ImDrawList* list = ImGui::GetWindowDrawList();
   // The session stands at its last step; clocks have run on since, as far as the cursor.
   const Time since_us = scene.elapsed_us();
   const std::string wall = with_decimal_sign(format_wall_clock(view.wall_us + since_us));
@@ -153,11 +162,7 @@ void clock_rows(const Scene& scene, Column& column, float share, const NodeView&
   if (error_us != 0) {
     const std::string error = t(error_us > 0 ? "{} ahead" : "{} behind",
                                 {duration_text(error_us < 0 ? -error_us : error_us)});
-    // Which of the two it is stands at its end: without room beside the clock it has its own row.
-    if (draw::text_width(Type::mono_small, error) <= r.right() - x)
-      draw::text_in(list, {x, r.y, r.right() - x, r.h}, Type::mono_small, p.orange, error);
-    else
-      column.row("", error, p.orange, Type::mono_small, share);
+    whole_text(column, r, x, Type::mono_small, p.orange, error);
   }
   row(t("monotonic"), clock_text(view.monotonic_us + since_us));
   // The recorder counts more events than a protocol does, so its stamps would contradict those.
