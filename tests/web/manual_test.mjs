@@ -44,6 +44,11 @@ lab.test('a guide leads to the first screen, although the visitor has a saved ru
   await at.page.waitForFunction(() => window.netsplit?.running && window.netsplit.mirror().screen === 'home');
 }, { alone: true });
 
+test('the logo of the essay and the manual names the first screen', () => {
+  for (const path of ['essay/index.html', 'docs/index.html'])
+    assert.match(readFileSync(join(site, path), 'utf8'), /class="wordmark" href="\.\.\/#\/"/, path);
+});
+
 lab.test('the search finds nothing for an unknown word, but accepts partly typed and inflected words', async ({ page, url }) => {
   await page.goto(`${url}docs/`);
   for (const query of ['banana', 'asdf', 'lease asdf', '"banana"']) assert.match(await search_summary(page, query), /^No results/);
@@ -56,6 +61,16 @@ lab.test('the search lists a guide before a page for contributors', async ({ pag
   // The results load independently, so a later one may show its link before the first does.
   const first_result = page.locator('#manual-search').getByRole('listitem').first();
   assert.match(await first_result.getByRole('link').first().getAttribute('href'), /(own-code|parts)\.html/);
+}, { closed: true });
+
+lab.test('the search finds the essay, and prefers prose to tables and code', async ({ page, url }) => {
+  await page.goto(`${url}docs/`);
+  await page.getByLabel('Search the manual').fill('idempotency');
+  const first_result = page.locator('#manual-search').getByRole('listitem').first();
+  await first_result.getByRole('link').first().waitFor();
+  assert.equal(await page.locator('#manual-search a[href*="coverage"]').count(), 0);
+  await first_result.getByRole('link').first().click();
+  await page.waitForURL(`${url}essay/`, { waitUntil: 'commit' });
 }, { closed: true });
 
 lab.test('quotes restrict the search to a phrase', async ({ page, url }) => {

@@ -70,7 +70,7 @@ std::string html_document(const HtmlPage& page) {
   out += R"(<link rel="stylesheet" href=")" + learn + "learn.css\">\n";
   if (!page.style.empty()) out += "<style>\n" + page.style + "\n</style>\n";
   out += "</head>\n<body>\n<header><nav aria-label=\"Site\">";
-  out += R"(<a class="wordmark" href=")" + learn + "../\">net<i>/</i>split</a>";
+  out += R"(<a class="wordmark" href=")" + learn + "../#/\">net<i>/</i>split</a>";
   out += html_link(learn + "../essay/", "Essay");
   out += html_link(learn, "Lessons") + html_link(learn + "glossary/", "Glossary");
   out += html_link(learn + "../docs/", "Manual");

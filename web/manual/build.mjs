@@ -1,6 +1,6 @@
 // Writes the manual and its search index into SITE/docs, and the essay into SITE/essay. Each page gets its Markdown beside it,
 // which SITE/llms.txt lists. Run it in this folder: node build.mjs SITE [URL], where URL is the site's public address.
-import { cpSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve } from 'node:path';
 // @ts-expect-error: the package has no type declarations.
 import { Eleventy, IdAttributePlugin } from '@11ty/eleventy';
@@ -72,7 +72,7 @@ function for_the_site(html, page) {
       return `<a href="${address}"><img src="${address}"${attributes}><span class="zoom-hint" data-pagefind-ignore>Open the picture to zoom in</span></a>`;
     })
     .replace(/<iframe src="\.\.\/\?figure[^"#]*#([\w-]+)" title="([^"]+)"[^>]*><\/iframe>/g, with_pictures)
-    .replace(/<(table|pre)\b/g, '<$1 tabindex="0"');  // they may scroll
+    .replace(/<(table|pre)\b/g, '<$1 tabindex="0" data-pagefind-weight="0.3"');  // they may scroll, and the search prefers prose
 }
 
 function navigation() {
@@ -124,6 +124,7 @@ async function write_search_index() {
   const { index, errors } = await pagefind.createIndex();
   if (index) {
     errors.push(...(await index.addDirectory({ path: manual })).errors);
+    errors.push(...(await index.addHTMLFile({ url: '../essay/', content: readFileSync(join(site, 'essay/index.html'), 'utf8') })).errors);
     errors.push(...(await index.writeFiles({ outputPath: join(manual, 'pagefind') })).errors);
   }
   await pagefind.close();
@@ -132,7 +133,7 @@ async function write_search_index() {
 
 // search.js uses this list to recognize a word that the manual does not contain.
 function write_word_list() {
-  const words = new Set(pages.map(read).join(' ').toLowerCase().match(/[a-z]+/g));
+  const words = new Set([...pages, essay].map(read).join(' ').toLowerCase().match(/[a-z]+/g));
   writeFileSync(join(manual, 'words.js'), `const manual_words = ${JSON.stringify([...words].sort())};\n`);
 }
 
