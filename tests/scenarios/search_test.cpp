@@ -44,6 +44,13 @@ TEST_CASE("search: what people call it leads to where it begins") {
   for (const SearchHit& hit : search_library("DynamoDB")) CHECK(hit.scenario->id != "vector");
 }
 
+TEST_CASE("search: a term leads to its topic, and not to a lesson that has its separate words") {
+  CHECK(first_for("read committed") == "write-skew");
+  CHECK(first_for("repeatable read") == "write-skew");
+  CHECK(first_for("lost update") == "stock");
+  CHECK(first_for("false positive") == "failure-suspicion");
+}
+
 TEST_CASE("search: a slip of the fingers finds the same") {
   CHECK(first_for("rfat") == "raft-election");
   CHECK(first_for("paxso") == first_for("paxos"));
