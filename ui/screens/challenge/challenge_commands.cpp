@@ -226,7 +226,7 @@ Status open_accepted_solution(Workspace& workspace, ChallengePlay& play) {
 }
 
 Status undo_in_challenge(Workspace& workspace, ChallengePlay& play) {
-  if (play.shown != ShownRun::solution && !play.has_changes())
+  if (play.previous && play.shown != ShownRun::solution && !play.has_changes())
     return restore_attempt(workspace, play);
   if (play.shown != ShownRun::attempt || play.replay.moves.empty()) return Done{};
   const challenge::PlayedMove last = play.replay.moves.back();
