@@ -49,7 +49,7 @@ NodeShown shown(const T& state) {
 
 template <class T>
 std::string label(std::string_view name, const T& content) {
-  return message_label(name, inspect("message", content, names));
+  return describe_message(name, inspect("message", content, names)).text();
 }
 
 }  // namespace

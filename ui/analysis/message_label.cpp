@@ -156,10 +156,6 @@ std::string MessageLabel::text(std::size_t count) const {
   return name.empty() ? fields : name + "(" + fields + ")";
 }
 
-std::string message_label(std::string_view type, const Row& content) {
-  return describe_message(type, content).text();
-}
-
 std::string text_to_assign(const Row& field) {
   switch (field.hint) {
     case Hint::flag:

@@ -25,8 +25,6 @@ bool is_fencing_token(const Row& field);
 
 // Fields that are zero or empty are left out.
 MessageLabel describe_message(std::string_view type, const Row& content);
-// The whole label. Without a type, it lists only the fields.
-std::string message_label(std::string_view type, const Row& content);
 
 // "1.5 s" instead of "1.500 s".
 std::string without_zeros(std::string text);
