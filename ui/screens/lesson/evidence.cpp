@@ -38,7 +38,7 @@ void add_operations(const Scene& scene, std::vector<Evidence>& lines) {
     if (record.outcome == Outcome::failed) outcome = t("failed");
     if (record.outcome == Outcome::unknown) outcome = t("unknown");
     if (outcome.empty()) outcome = t("ok");
-    if (scene.is_live() && record.outcome != Outcome::pending) {
+    if (scene.is_live() && record.completed_us != never_us) {
       const Time took_us = record.completed_us - record.invoked_us;
       outcome = t("{}, after {}", {outcome, short_duration_text(took_us)});
     }
