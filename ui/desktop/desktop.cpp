@@ -178,11 +178,11 @@ void Desktop::draw_file_row(Controls& controls, Column& column) {
     return pressed;
   };
   if (offer("start.open", {.icon = Icon::folder, .label = t("Open a file")}))
-    documents_.choose_and_open();
+    app_.workspace().after_drawing([this] { documents_.choose_and_open(); });
   const std::string_view resume = t("Continue where you left off");
   if (!app_.workspace().run_screen && !last_work_.empty() &&
       offer("start.continue", {.icon = Icon::play, .label = resume}))
-    continue_last_work();
+    app_.workspace().after_drawing([this] { continue_last_work(); });
   const std::vector<std::string> paths = settings_.recent_files();
   for (std::size_t i = 0; i < paths.size(); ++i) {
     const std::string name = file_name(paths[i]);

@@ -273,7 +273,7 @@ void Documents::open_finding(const std::string& argument) {
 }
 
 void Documents::open_recent(const std::string& path) {
-  if (platform::exists(path)) return open_path(path);
+  if (platform::exists(path)) return workspace_.after_drawing([this, path] { open_path(path); });
   prompts_.show_error(t("{} no longer exists, and was removed from the recent files.", {path}));
   settings_.set_recent(path, false);
 }

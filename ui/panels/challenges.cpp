@@ -89,7 +89,8 @@ void challenge_maker(Workspace& workspace, ChallengeMakerState& state, Column& c
     if (button(workspace.controls, "share.challenge." + std::string(enumerator_name_of(action)),
                {row.x + pitch * static_cast<float>(i), row.y, pitch - px(6), row.h},
                {.label = labels[i]}))
-      state.note = make_challenge(workspace, state, action);
+      workspace.after_drawing(
+          [&workspace, &state, action] { state.note = make_challenge(workspace, state, action); });
   }
   column.skip(6);
   if (state.players_url == workspace.host.copied) {

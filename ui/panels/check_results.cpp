@@ -197,7 +197,7 @@ bool deeds(Workspace& workspace, Column& column, JobKind kind, const JobFinding&
       const std::string name = "check." + std::string(deed.name) + "." + std::to_string(index);
       if (button(workspace.controls, name, {x, row.y, w, row.h}, deed.look)) {
         column.end_card();
-        deed.act(workspace, index);
+        workspace.after_drawing([&workspace, act = deed.act, index] { act(workspace, index); });
         return true;
       }
       x += w + gap;

@@ -28,7 +28,7 @@ void OpenRun::after_drawing(std::function<void()> change) {
   waiting_changes_.push_back(std::move(change));
 }
 
-__attribute__((noinline)) Timeline& OpenRun::owned_timeline() {
+Timeline& OpenRun::owned_timeline() {
   NETSPLIT_ASSERT(!is_drawing_);
   return *timeline.owned_;
 }

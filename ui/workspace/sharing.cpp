@@ -90,6 +90,7 @@ Result<std::string> Workspace::share_link() {
 }
 
 void Workspace::share() {
+  if (is_drawing()) return after_drawing([this] { share(); });
   shared_link.clear();
   const ScreenKind kind = screen->kind();
   if (is_live() || (kind != ScreenKind::lab && kind != ScreenKind::design)) {

@@ -246,7 +246,7 @@ void CatalogueScreen::draw(Workspace& workspace, const Rect& window) {
 
   if (chosen) {
     designs_expire_s_ = 0;
-    chosen(workspace);
+    workspace.after_drawing([&workspace, chosen] { chosen(workspace); });
   } else if (!command.empty()) {
     workspace.command(command, {});
   }
