@@ -85,6 +85,9 @@ a = null|this.a = Object.assign([], { extra: 1 })
 a = 0|this.a = "a".localeCompare("B")
 a = ""|this.a = (1000).toLocaleString()
 a = false|this.a = 2 ** 1.5 > 1
+a = 0|Promise.reject(new Failure("no"))
+a = 0|setTimeout(() => { throw new Failure("no"); }, 10)
+async start() { throw new Failure("no"); }; a = 0|this.a = 1
 END
 
 # A task that waits for a time of day is not stuck, however it reads the time.
