@@ -62,6 +62,8 @@ struct WorldTypes {
   void (*forget_memory)(const WorldTypes& types, void* node);
   // Copies the part of a node's state that even a disk fault preserves. Null if there is none.
   void (*keep_through_disk_fault)(const void* before, void* after) = nullptr;
+  // Bytes that are equal for timers that are the same. Null if a timer's encoding will do.
+  std::string (*timer_identity)(const void* timer) = nullptr;
 };
 
 class WorldBase {

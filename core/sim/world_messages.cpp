@@ -218,7 +218,10 @@ std::uint32_t WorldBase::find_timer(NodeId id, const void* timer) {
 std::uint32_t& WorldBase::timer_place(NodeId id, const void* timer) {
   Hasher hasher;
   encode(hasher, id);
-  encode(hasher, *types_->timer.schema, timer);
+  if (types_->timer_identity != nullptr)
+    encode(hasher, types_->timer_identity(timer));
+  else
+    encode(hasher, *types_->timer.schema, timer);
   return timer_places_[hasher.digest() & (timer_places_.size() - 1)];
 }
 

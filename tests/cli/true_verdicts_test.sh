@@ -53,6 +53,14 @@ done
 # A timer keeps the order inside its fields, and is cancelled whatever the order of those fields.
 edit map-order.js 's/^  Post.*/Post(ctx) { ctx.after("1s", "fill", { steps: new Map([["reserve", 1], ["charge", 1]]) }); ctx.after("2s", "spoil", { a: 1, b: 2 }); ctx.cancel("spoil", { b: 2, a: 1 }); } fill(ctx, { steps }) { this.entries = steps; } spoil() { this.entries.delete("reserve"); }/'
 answers 0 "Done" edited.js
+# The names of a timer's own fields keep their order too, also among many timers.
+for others in 0 40; do
+  edit map-order.js '1s|^|const first = { charge: 1 };|; s/^  Post.*/Post(ctx) { for (let i = 0; i < '$others'; ++i) ctx.after("3s", "idle", { i }); ctx.after("1s", "fill", { reserve: 1, charge: 1 }); ctx.after("2s", "spoil", { a: 1, b: { c: 2, d: 3 } }); ctx.cancel("spoil", { b: { d: 3, c: 2 }, a: 1 }); } idle() {} fill(ctx, steps) { this.entries = new Map(Object.entries(steps)); } spoil() { this.entries = new Map([["charge", 1], ["reserve", 1]]); }/'
+  expect 0 verify edited.js --runs 50 --allow-undecided
+  omits "Not tested"
+done
+sed -i 's/ctx.cancel("spoil"[^;]*;//; s/ctx.after("2s"[^;]*;//; s/{ reserve: 1, charge: 1 }/{ charge: 1, reserve: 1 }/; s/first = { charge/first = { reserve/' edited.js
+answers 1 "Broken" edited.js
 # Only a second call makes the order visible.
 edit map-order.js 's/calls: 1, //; s/call: async .*}), ledger/call: ({ ledger }, n) => ledger.Post({ step: -n }) }), ledger/; s/=== "charge") return/=== -2) return/; s/attempts: 1,/& every: "1h",/; s/ledger: Ledger }/&, { faultModel: { pause: true } }/'
 answers 0 "Done" edited.js

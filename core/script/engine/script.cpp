@@ -1,12 +1,15 @@
 #include "core/script/engine/script.h"
 
 #include <algorithm>
+#include <map>
+#include <numeric>
 #include <utility>
 #include <vector>
 
 #include "core/base/call_fields.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/base/node_semantics.h"
 #include "core/history/linearizability/history_property.h"
 #include "core/run/changed_defaults.h"
 #include "core/run/script_bundle.h"
@@ -120,6 +123,38 @@ void forget_memory(const WorldTypes& types, void* state) {
   keep_counters(*before, node);
 }
 
+void sort_fields(PackedTree& tree) {
+  for (PackedTree& part : tree.parts) sort_fields(part);
+  std::map<std::string, PackedTree> fields;
+  for (std::size_t i = 0; i < tree.names.size(); ++i)
+    fields.emplace(std::move(tree.names[i]), std::move(tree.parts[i]));
+  for (std::size_t i = 0; auto& [name, value] : fields) {
+    tree.names[i] = name;
+    tree.parts[i++] = std::move(value);
+  }
+}
+
+// With the semantics of Node.js, a timer's fields keep their order, but only their names and values
+// decide which timer is replaced or cancelled.
+std::string sorted_timer_fields(const void* timer) {
+  const std::string& bytes = static_cast<const Event*>(timer)->content.bytes;
+  std::optional<PackedTree> tree = packed_tree(bytes);
+  if (!tree) return bytes;
+  sort_fields(*tree);
+  return packed_of(*std::move(tree)).bytes;
+}
+
+bool same_timer_in_any_order(const void* a, const void* b) {
+  const auto& [first_kind, first] = *static_cast<const Event*>(a);
+  const auto& [second_kind, second] = *static_cast<const Event*>(b);
+  // The sum is the same in every order, and spares most timers the sorting.
+  const auto sum = [](const std::string& bytes) {
+    return std::accumulate(bytes.begin(), bytes.end(), 0);
+  };
+  if (first_kind != second_kind || sum(first.bytes) != sum(second.bytes)) return false;
+  return first == second || sorted_timer_fields(a) == sorted_timer_fields(b);
+}
+
 ReadInterpreter read_interpreter = nullptr;
 
 std::mutex known_guard;
@@ -180,6 +215,9 @@ Script::Script(std::string source, Declaration declaration)
       checked_(checked_protocol()),
       may_need_references_(has_project(source_) || source_.find("asIfOnce") != source_.npos) {
   for (const Fault& warning : declaration_.warnings) warnings_.add(warning);
+  if (!has_node_semantics(SourceWithDefaults(source_).defaults)) return;
+  types_.same_timer = &same_timer_in_any_order;
+  types_.timer_identity = &sorted_timer_fields;
 }
 
 std::vector<std::string> Script::warnings(const Setup& setup) const {

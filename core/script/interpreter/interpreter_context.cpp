@@ -90,10 +90,7 @@ std::optional<Event> event_of(Machine& machine, int count, JSValueConst* given, 
     return std::nullopt;
   }
   const Place place{nullptr, name, -1};
-  const bool is_written = is_message
-                              ? machine.values().write_group(given[1], place, event.content.bytes)
-                              : machine.values().write_timer(given[1], place, event.content.bytes);
-  if (!is_written) return std::nullopt;
+  if (!machine.values().write_group(given[1], place, event.content.bytes)) return std::nullopt;
   return event;
 }
 

@@ -346,13 +346,6 @@ bool PackedValues::write_group(JSValueConst object, const Place& place, std::str
   return write_fields(object, place, bytes, 0);
 }
 
-bool PackedValues::write_timer(JSValueConst fields, const Place& place, std::string& bytes) {
-  is_timer_ = true;
-  const bool written = write_group(fields, place, bytes);
-  is_timer_ = false;
-  return written;
-}
-
 bool PackedValues::write_state(JSValueConst value, bool is_whole, const Place& place,
                                std::string& bytes, StateNotes& notes, const HiddenFields& hidden) {
   notes_ = &notes;
@@ -536,7 +529,7 @@ bool PackedValues::write_fields(JSValueConst value, const Place& place, std::str
     return one.name->text.starts_with(call_fields::prefix);
   };
   auto first = fields_.begin() + static_cast<std::ptrdiff_t>(begin);
-  if (kept_ != Kept::nothing && !(is_timer_ && depth == 0))
+  if (kept_ != Kept::nothing)
     first = std::stable_partition(first, fields_.end(), std::not_fn(is_hidden));
   if (!std::is_sorted(first, fields_.end(), before)) std::sort(first, fields_.end(), before);
   const std::size_t end = fields_.size();

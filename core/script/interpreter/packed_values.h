@@ -96,9 +96,6 @@ class PackedValues {
   bool write_group(JSValueConst object, const Place& place, std::string& bytes,
                    const HiddenFields& hidden = {});
 
-  // Two timers are the same if their bytes are, so a timer's own fields are always sorted.
-  bool write_timer(JSValueConst fields, const Place& place, std::string& bytes);
-
   // A value that will not be the same when it is read again.
   struct Loss {
     enum Kind : std::uint8_t { extras, identity, changed_constant, negative_zero };
@@ -221,7 +218,6 @@ class PackedValues {
   std::unordered_set<const void*> shared_;   // its objects with several references
   CollectionCache* cache_ = nullptr;
   Kept kept_ = Kept::nothing;
-  bool is_timer_ = false;                           // while a timer is written
   std::map<std::int64_t, Owned> objects_by_label_;  // a constant has a negative label
   std::unordered_map<const void*, std::int64_t> written_labels_;
   std::int64_t next_label_ = 0;
