@@ -120,9 +120,18 @@ bool all_clients_failed(const Exercised& exercised) {
 bool no_call_gets_response(const Session& initial) {
   constexpr std::uint64_t own_run_steps_max = 20'000;
   const std::unique_ptr<Session> run = initial.clone();
-  while (run->steps() < own_run_steps_max && run->step_unrecorded()) {
+  Trace trace(run->node_count());
+  while (run->steps() < own_run_steps_max && run->step(&trace)) {
   }
   const std::vector<OperationRecord> calls = run->history();
+  // A Failure is a response, although it may leave the outcome unknown.
+  for (EventIndex i = trace.first(); i < trace.size(); ++i) {
+    const Event& event = trace[i];
+    if (event.kind != EventKind::deliver || event_label(*run, event) != "Failure") continue;
+    if (std::any_of(calls.begin(), calls.end(),
+                    [&](const auto& call) { return call.client == event.node; }))
+      return false;
+  }
   return !calls.empty() && std::all_of(calls.begin(), calls.end(), [](const OperationRecord& call) {
     return call.outcome == Outcome::pending || call.outcome == Outcome::unknown;
   });

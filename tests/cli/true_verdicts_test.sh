@@ -123,6 +123,10 @@ edit checkout.js 's|^ *// Then try.*|while (true) await cache.get(order);|'
 expect 3 verify edited.js --runs 3
 [ "$(grep -c "look for a loop or a wait that never ends" out)" = 1 ] || fail "the advice about the loop appears once"
 omits mayAlwaysFail
+edit checkout.js 's|^ *// Then try.*|throw new Failure("server error", { unknown: true });|'
+expect 3 verify edited.js --runs 3
+prints "no call of a client succeeded"
+omits "look for a loop"
 
 # A constant idempotency key makes the provider refuse every other order.
 edit checkout.js 's/charge(order, 50);/charge(order, 50, { idempotencyKey: "k" });/'
