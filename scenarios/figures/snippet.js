@@ -20,7 +20,7 @@ export const title = "The usual idempotency snippet";
 /** @param {number} call */
 const orderOf = (call) => call < 3 ? 1 : 2;
 
-// The customer takes any error other than a timeout or a server error as a refusal.
+// After a timeout or a server error, the customer tries once more. Any other error is a refusal.
 /** @param {Failure} failure */
 function refuse({ code }) {
   throw new Failure(code, { unknown: code === "timeout" || code === "server error" });
@@ -28,21 +28,23 @@ function refuse({ code }) {
 
 export const scenario = design({
   customer: Client.with({
-    calls: 3, every: "500ms", attempts: 1,
-    call: ({ shop }, call) => shop.Pay({ order: orderOf(call), key: `k${orderOf(call)}` }).catch(refuse),
+    calls: 3, every: "500ms", attempts: 2, backoff: "1min",
+    call: ({ shop }, call) =>
+      shop.Pay({ order: orderOf(call), key: `k${orderOf(call)}` }, { timeout: "10s" }).catch(refuse),
   }),
   shop: Shop, redis: Cache, bank: Payments,
 }, {
-  faultModel: { reorder: { max_duration: "1min" }, crash: { nodes: ["shop"], max_duration: "1min" } },
+  // No delay causes a timeout, and the crash is over before the second attempt.
+  faultModel: { reorder: { max_duration: "450ms" }, crash: { nodes: ["shop"], max_count: 1, max_duration: "1min" } },
 });
 
 /** @type {Properties} */
 export const always = {
   chargedOnce: atMostOnce(({ bank }) => bank.charged, (order) => `Order ${order} was charged twice.`),
-  // Only an unknown outcome may leave an order unpaid.
+  // A shop that never charges would also charge nobody twice.
   ordersArePaid({ parts: { bank, customer: { confirmed, refused, unknown } } }) {
     if (confirmed.length + refused.length + unknown.length < 3) return;
-    const unpaid = [...confirmed, ...refused].map(orderOf).find((order) => !bank.charged.includes(order));
-    if (unpaid) return `Order ${unpaid} was confirmed or refused without being charged.`;
+    const wrong = [1, 2].find((order) => bank.net(order) !== 50 && bank.charged.filter((id) => id === order).length < 2);
+    if (wrong) return `Order ${wrong} costs $50, but the customer has paid $${bank.net(wrong)}.`;
   },
 };

@@ -315,7 +315,7 @@ TEST_CASE("design: a figure offers its fix only if the fix repairs the reader's 
   Designer designer(1000, 720);
   designer.does("embed:figure");
   REQUIRE(designer.app->open_address("#fig-snippet"));
-  designer.does("check_set:seconds=30");  // every search below ends by itself
+  designer.does("check_set:seconds=5");  // each finding, and the first proof, needs one fault
   const std::string snippet = *designer.app->code();
   const auto verify = [&](const std::string& source) {
     designer.types(source);

@@ -350,6 +350,19 @@ TEST_CASE("essay: the snippet has the race, the printed line fixes it, and SET N
   verify_code(figure,
               with_charge("const paid = await bank.charge(order, 50, { idempotencyKey: 'x' });\n"));
   CHECK(status() == PropertyStatus::violated);
+
+  // No error, and no silence, excuses an order that stays unpaid.
+  const std::string if_reserved = "if (!await redis.set(`!${key}`, 1, { ifAbsent: true })) ";
+  for (const std::string& mistake :
+       {if_reserved + "throw new Failure('server error');",
+        if_reserved + "throw new Failure('timeout');",
+        if_reserved + "await ctx.until(() => false);",
+        std::string("if (order === 2) throw new Failure('server error');"),
+        std::string("return bank.charge(order, 500, { idempotencyKey: key });")}) {
+    CAPTURE(mistake);
+    CHECK(verify_code(figure, with_charge(mistake + "\n" + blocks[1]))["sequence"]["property"] ==
+          "orders_are_paid");
+  }
 }
 
 TEST_CASE("essay: the first screen, the search and the end of the course lead to it") {
