@@ -1,6 +1,7 @@
 // The playground's picture: one saga, with its steps forward and its compensations back.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -72,7 +73,12 @@ std::optional<SagaId> mark_compensations(const View<P>& world, viz::Views& views
             {event.index, repeat->second.status, views.text(label), repeat->second.sentence});
         cases.push_back({event.at_us, 2, m.saga});
       });
-  return shown_subject(cases, world.now_us());
+  if (!wants_picture(views, "latest") || cases.empty()) return shown_subject(cases, world.now_us());
+  // Where the reader places each order, an earlier failure must not hide the latest one.
+  const auto rank = [](const NotableCase& one) { return std::pair(one.gravity != 1, one.at_us); };
+  return std::max_element(cases.begin(), cases.end(),
+                          [&](const auto& a, const auto& b) { return rank(a) < rank(b); })
+      ->subject;
 }
 
 // The index of the step that a service refused or that the orchestrator gave up on, if any.
