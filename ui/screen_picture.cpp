@@ -41,6 +41,24 @@ float draw_authors_caption(Workspace& workspace, ImVec2 size) {
   return height;
 }
 
+// Says how far a long seek has come, and offers to cancel it.
+void draw_long_seek(Workspace& workspace, const Rect& rect) {
+  const std::string text = workspace.seek_text();
+  const ButtonLook look{.label = t("Cancel"),
+                        .tip = t("Stop simulating and stay at the time shown.")};
+  const float w = std::max(button_width(look), draw::text_width(Type::caption, text)) + px(20);
+  const Rect card{std::round(rect.center().x - w / 2), rect.center().y - px(38), w, px(76)};
+  begin_region("seek", card, IM_COL32(0, 0, 0, 0), Region::floats);
+  const Surface surface = ImGui::GetWindowDrawList();
+  draw::card(surface, card, palette().line, palette().panel, px(9));
+  draw::text_in(surface, {card.x, card.y + px(4), card.w, px(22)}, Type::caption, palette().orange,
+                text, draw::Align::center);
+  if (button(workspace.controls, "network.cancel",
+             {card.x + px(6), card.y + px(28), card.w - px(12), px(44)}, look))
+    workspace.stop_seek();
+  end_region();
+}
+
 // Calls `prepare`, draws the screen, and then restores the view that both have changed.
 picture::Picture record_window(Workspace& workspace, ImVec2 size,
                                const std::function<void()>& prepare) {
@@ -92,6 +110,12 @@ void draw_window(Workspace& workspace, ImVec2 size, const std::function<void()>&
   workspace.while_drawing([&] {
     const float caption_height = draw_authors_caption(workspace, size);
     workspace.screen->draw(workspace, {0, 0, size.x, size.y - caption_height});
+    // The lab's time line has its own note, but on a phone it is behind a tab.
+    const ScreenKind kind = workspace.screen->kind();
+    const bool has_lab = kind == ScreenKind::lab || kind == ScreenKind::design;
+    if (workspace.seeks_long() &&
+        (kind == ScreenKind::playground || (has_lab && workspace.places.form == Form::narrow)))
+      draw_long_seek(workspace, workspace.places.canvas);
     if (draw_dialog) draw_dialog();
   });
   // Over a sequence diagram, a toast stays clear of the names and the verdict.

@@ -113,5 +113,27 @@ TEST_CASE("long run: a reload keeps the later part of a rewound run") {
   }
 }
 
+TEST_CASE("long run: a changed setting, Undo and Redo keep the later part of a rewound run") {
+  BrowserTab tab(1366, 768, "#play-raft");
+  for (const char* command : {"pause", "seek:50000000", "seek:25000000"}) tab.command(command);
+  for (const char* command : {"parameter:pre_vote=true", "undo", "redo", "crash_node:s1", "undo"}) {
+    CAPTURE(std::string(command));
+    tab.command(command);
+    if (std::string_view(command) == "crash_node:s1") continue;  // a move begins a new branch
+    CHECK(tab.workspace().timeline->cursor_us() == seconds(25));
+    CHECK(tab.workspace().timeline->head().now_us() > seconds(49));
+  }
+}
+
+TEST_CASE("long run: a playground shows the progress of a long simulation, and can cancel it") {
+  BrowserTab tab(390, 844, "#play-raft");
+  tab.command("pause");
+  tab.workspace().restore_played_part(hours(1000));
+  tab.window().frames(3, 0.3);
+  CHECK(tab.window().seen()["heading"].get<std::string>().starts_with("simulating"));
+  REQUIRE(tab.window().press("network.cancel"));
+  CHECK_FALSE(tab.workspace().pending_seek);
+}
+
 }  // namespace
 }  // namespace netsplit::ui::long_run_test

@@ -98,13 +98,46 @@ TEST_CASE("story: dragging a hand sets that clock, and a message then arrives be
   CHECK(has_status_within(window, 20, "violated"));
 }
 
-TEST_CASE("story: a changed setting says that it has replayed the past") {
+TEST_CASE("story: a changed setting says that it has replayed the past, until it is undone") {
   Harness window(1366, 768);
   open(window, "play-raft");
-  CHECK(story_of(window)["notice"] == "");
   press(window, "set.pre_vote");
   window.frames(3);
-  CHECK(story_of(window)["notice"].get<std::string>().find("Pre-Vote") != std::string::npos);
+  CHECK(window.seen()["toast"].get<std::string>().find("Pre-Vote") != std::string::npos);
+  window.app->command("undo");
+  window.frames(3);
+  CHECK(window.seen()["toast"] == "Undone.");
+}
+
+TEST_CASE("story: Raft does not count as serving while it has no running leader") {
+  Harness window(1366, 768);
+  for (const char* fault : {"pause_node", "crash_node"}) {
+    CAPTURE(std::string(fault));
+    open(window, "play-raft");
+    window.app->command(fault, story_of(window)["sentence"].get<std::string>().substr(0, 2));
+    window.frames(3);
+    CHECK(story_of(window)["sentence"].get<std::string>().find(" leads ") == std::string::npos);
+  }
+  open(window, "play-raft");
+  window.app->command("pause");
+  window.app->command("seek:0");
+  window.frames(3);
+  CHECK(story_of(window)["sentence"].get<std::string>().ends_with("There is no leader."));
+  CHECK(story_of(window)["headline"] == "Settling");
+  const Workspace& workspace = window.app->workspace();
+  for (const viz::Card& card : workspace.views.shown().cards)
+    CHECK(card_text(card, 0).find("No response yet") == std::string::npos);
+}
+
+TEST_CASE("story: a blocked commit names every shard in doubt, and the node that is down") {
+  Harness window(1366, 768);
+  open(window, "play-2pc");
+  press(window, "suggestion.0");
+  REQUIRE(has_status_within(window, 30, "blocked"));
+  const std::string sentence = story_of(window)["sentence"];
+  CAPTURE(sentence);
+  CHECK(sentence.find(" voted yes, so they cannot decide alone") != sentence.npos);
+  CHECK(sentence.ends_with("Down: coordinator."));
 }
 
 TEST_CASE("story: a goal that was met is remembered at the next visit") {

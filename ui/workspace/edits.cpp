@@ -47,7 +47,8 @@ UndoState RunDocument::work() const {
           timeline->branch(),
           timeline->cursor_us(),
           at_step ? static_cast<std::int64_t>(timeline->cursor_step()) : -1,
-          document};
+          document,
+          played_us()};
 }
 
 // The branch that was just made has a scenario of its own.
@@ -60,6 +61,7 @@ void RunDocument::own_scenario(Scenario own) {
 
 Status RunDocument::edit(Scenario changed) {
   const Time looking_us = timeline->cursor_us();
+  const Time later_us = played_us();
   UndoState was = work();
   if (!writes_lesson()) remember_original(changed, scenario);
   if (changed.setup == was.scenario.setup) {  // in other words only: the run goes on
@@ -84,6 +86,7 @@ Status RunDocument::edit(Scenario changed) {
   stop();
   leave_run();
   seek_time(looking_us);
+  restore_played_part(later_us);
   this->changed();
   return Done{};
 }
@@ -103,6 +106,7 @@ Status RunDocument::restart_with(const Setup& setup) {
 // A run that differs in one thing, looked at where one looked before; the lesson goes on with it.
 Status RunDocument::vary(const Setup& setup, std::optional<Time> at_us) {
   const Time looking_us = at_us.value_or(timeline->cursor_us());
+  const Time later_us = at_us ? 0 : played_us();
   LessonState told = lesson;
   const BranchInfo before = *timeline->find_branch(timeline->branch());
   const bool resumes = is_paused_at_violation(*this) && !reduced_motion;
@@ -123,6 +127,7 @@ Status RunDocument::vary(const Setup& setup, std::optional<Time> at_us) {
   told.begun_us.clear();
   lesson = std::move(told);
   seek_time(looking_us);
+  restore_played_part(later_us);
   return Done{};
 }
 

@@ -99,12 +99,13 @@ std::uint64_t PendingSeek::link_steps() const {
 std::string OpenRun::seek_text() const {
   if (!pending_seek) return {};
   const Session& head = timeline->head();
-  if (!pending_seek->of_link() && head.now_us() == 0 && pending_seek->to_us == 0)
+  const Time to_us = std::max(pending_seek->to_us, pending_seek->played_us);
+  if (!pending_seek->of_link() && head.now_us() == 0 && to_us == 0)
     return t("starting {} nodes: {} so far",
              {grouped(static_cast<std::uint64_t>(head.node_count())), grouped(head.steps())});
   if (!pending_seek->of_link())
-    return t("simulating: {} of {}", {clock_text(std::min(head.now_us(), pending_seek->to_us), 1),
-                                      clock_text(pending_seek->to_us, 1)});
+    return t("simulating: {} of {}",
+             {clock_text(std::min(head.now_us(), to_us), 1), clock_text(to_us, 1)});
   return t(pending_seek->compared ? "verifying the share link: step {} of {}"
                                   : "creating the share link: step {} of {}",
            {grouped(head.steps()), grouped(pending_seek->link_steps())});

@@ -119,10 +119,27 @@ void Playback::seek_time(Time time_us) {
   start_seek(std::move(goal));
 }
 
+Time Playback::played_us() const {
+  const Time end_us =
+      std::max(timeline->head().now_us(), pending_seek ? pending_seek->played_us : 0);
+  return is_live() && !has_storyline() && end_us > timeline->cursor_us() ? end_us : 0;
+}
+
+void Playback::restore_played_part(Time played_us) {
+  if (played_us <= timeline->head().now_us()) return;
+  PendingSeek staying;
+  staying.to_us = timeline->cursor_us();
+  staying.stays = true;
+  PendingSeek goal = pending_seek.value_or(staying);
+  goal.played_us = played_us;
+  start_seek(std::move(goal));
+}
+
 void Playback::start_seek(PendingSeek goal) {
   if (is_drawing()) return after_drawing([this, goal] { start_seek(goal); });
   // A link that is being made of this very run still is.
   goal.shares = goal.shares || (pending_seek && pending_seek->shares);
+  if (pending_seek) goal.played_us = std::max(goal.played_us, pending_seek->played_us);
   goal.begun_s = now_s;
   const Event* horizon = timeline->horizon();
   if (horizon != nullptr && (goal.to_step >= 0 ? std::cmp_less(goal.to_step, horizon->step)
@@ -148,6 +165,8 @@ void Playback::continue_seek() {
       const std::uint64_t wanted = goal.link_steps();
       const bool more = steps < wanted && simulate_ahead(std::min(slice, wanted - steps));
       if (!more && pass_link()) return;
+    } else if (goal.stays) {
+      there = simulate_to(goal.played_us, slice);
     } else if (goal.to_step >= 0) {
       if (!owned_timeline().travel_to_step(static_cast<std::uint64_t>(goal.to_step), slice))
         continue;
@@ -159,6 +178,7 @@ void Playback::continue_seek() {
       goal.to_end = false;
       goal.to_us = end_us();
     }
+    if (there && goal.played_us > 0) there = std::exchange(goal.stays, true);
   } while (!there && budget.has_time_after(slice));
   if (there) pending_seek.reset();
   refresh();

@@ -32,6 +32,10 @@ struct Playback : Scene {
   void step();
   void step_back();
   void seek_time(Time time_us);
+  // How far a rewound live run had been played. For any other run it is 0.
+  Time played_us() const;
+  // Simulates that far once any seek has ended, so that the track regains its later part.
+  void restore_played_part(Time played_us);
   // Gives up a seek that takes long: the cursor stays where it is.
   void stop_seek();
   // Completes a pending seek within this call.

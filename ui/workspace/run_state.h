@@ -37,6 +37,7 @@ struct PendingSeek {
   bool to_end = false;        // then back to where playing ends
   std::int64_t to_step = -1;  // or to this step
   bool stays = false;         // or nowhere
+  Time played_us = 0;         // afterwards, a rewound run is simulated as far as this
   std::optional<ShareLink> compared;
   bool shares = false;
   double begun_s = -1;  // on the window's clock

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "ui/analysis/frame_budget.h"
 #include "ui/workspace/link_view.h"
 #include "ui/workspace/workspace.h"
 
@@ -11,19 +10,15 @@ namespace {
 
 // A rewound run is simulated as far as it had been played, and at least to the user's last move.
 bool restore_later_part(Workspace& workspace, LinkView& view) {
-  constexpr std::uint64_t slice_steps = 64;
   if (workspace.pending_seek) return false;
-  std::optional<Time> played_us = take_number(view, "played");
+  if (view.contains("has_played")) return true;
+  Time played_us = take_number(view, "played").value_or(0);
   for (const Input& input : workspace.session().setup().script) {
-    if (input.by_hand) played_us = std::max(played_us.value_or(0), input.at_us);
+    if (input.by_hand) played_us = std::max(played_us, input.at_us);
   }
-  const FrameBudget budget(frame_budget_ms);
-  while (played_us && !workspace.simulate_to(*played_us, slice_steps)) {
-    if (budget.has_time_after(slice_steps)) continue;
-    view["played"] = std::to_string(*played_us);
-    return false;
-  }
-  return true;
+  view["has_played"] = "";  // the user may cancel the simulation
+  workspace.restore_played_part(played_us);
+  return !workspace.pending_seek;
 }
 
 }  // namespace
@@ -43,9 +38,7 @@ ShareLink Screen::link(const Workspace& workspace) const {
   link.cursor_us = timeline.cursor_us();
   const bool is_at_step = timeline.cursor_us() == workspace.session().now_us();
   link.cursor_step = is_at_step ? static_cast<std::int64_t>(timeline.cursor_step()) : -1;
-  if (workspace.is_live() && !workspace.has_storyline() &&
-      timeline.head().now_us() > link.cursor_us)
-    link.view["played"] = std::to_string(timeline.head().now_us());
+  if (workspace.played_us() > 0) link.view["played"] = std::to_string(workspace.played_us());
   describe_selection(workspace, link.view);
   return link;
 }

@@ -18,6 +18,7 @@ struct UndoState {
   Time cursor_us = 0;
   std::int64_t cursor_step = -1;  // exactly there; -1: by time alone
   std::uint64_t document = 0;     // RunDocument::document
+  Time played_us = 0;             // Playback::played_us()
 };
 
 class UndoStack {

@@ -51,6 +51,7 @@ void Workspace::bring_back(const UndoState& what) {
   } else {
     seek_time(what.cursor_us);
   }
+  restore_played_part(what.played_us);
   changed();
 }
 

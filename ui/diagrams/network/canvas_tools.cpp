@@ -133,8 +133,6 @@ void Canvas::overlay(Workspace& workspace, const Rect& rect) {
   else
     draw_tools(workspace, rect);
   draw_view_buttons(workspace, rect);
-  if (workspace.seeks_long() && workspace.places.form == Form::narrow)
-    draw_long_seek(workspace, rect);
   if (static_cast<std::int32_t>(workspace.network.nodes.size()) > shaped_nodes_max) {
     const Rect card = crowd_.legend(workspace, whole_);
     crowd_legend_ = {std::max(crowd_legend_.x, card.w), std::max(crowd_legend_.y, card.h)};
@@ -260,24 +258,6 @@ void Canvas::draw_hints(const Scene& scene, const Rect& rect) const {
     at += w + gap;
     first = false;
   }
-}
-
-// On a phone the time line is behind a tab: what takes so long is said here too, and can be left.
-void Canvas::draw_long_seek(Workspace& workspace, const Rect& rect) const {
-  const std::string text = workspace.seek_text();
-  const ButtonLook look{.label = t("Cancel"),
-                        .tip = t("Stop simulating and stay at the time shown.")};
-  const float w = std::max(button_width(look), draw::text_width(Type::caption, text)) + px(20);
-  const Rect card{std::round(rect.center().x - w / 2), rect.center().y - px(38), w, px(76)};
-  begin_region("seek", card, IM_COL32(0, 0, 0, 0), Region::floats);
-  const Surface surface = ImGui::GetWindowDrawList();
-  draw::card(surface, card, palette().line, palette().panel, px(9));
-  draw::text_in(surface, {card.x, card.y + px(4), card.w, px(22)}, Type::caption, palette().orange,
-                text, draw::Align::center);
-  if (button(workspace.controls, "network.cancel",
-             {card.x + px(6), card.y + px(28), card.w - px(12), px(44)}, look))
-    workspace.stop_seek();
-  end_region();
 }
 
 // On a phone the lesson is behind a tab: one line of it says what is being seen.

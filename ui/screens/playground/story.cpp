@@ -74,7 +74,7 @@ bool Story::awaits_timed_move(const Scene& scene) const {
   return timed_move_count_ > 0 && scene.live.plan.size() == timed_move_count_;
 }
 
-bool Story::note_changed_run(const Scene& scene) {
+bool Story::note_changed_run(RunDocument& scene) {
   const bool is_same_past = std::get<0>(run_) == scene.generation();
   const AppliedInput* latest = latest_user_input(scene);
   if (!is_same_past) {
@@ -96,22 +96,13 @@ bool Story::note_changed_run(const Scene& scene) {
   for (const Knob& knob : scene.scenario.playground->knobs) {
     const ParameterInfo* info = find_setting(scene.session().protocol(), knob.name);
     if (info == nullptr || setting_value(*before, *info) == setting_value(setup, *info)) continue;
-    changed_setting_ = knob.name;
-    changed_s_ = scene.now_s;
     has_changed = true;
+    const bool is_undone = scene.undo_stack.can_redo();
+    if (is_undone || scene.is_figure || scene.has_exercise() || scene.has_storyline()) continue;
+    scene.say_toast(phrase("You changed \"{}\", so the run is replayed with the same faults.",
+                           {knob_title(scene.scenario, knob)}));
   }
   return has_changed;
-}
-
-std::string Story::notice(const Scene& scene) const {
-  constexpr double notice_life_s = 10;
-  if (scene.now_s - changed_s_ > notice_life_s) return {};
-  for (const Knob& knob : scene.scenario.playground->knobs) {
-    if (knob.name != changed_setting_) continue;
-    return t("You changed \"{}\", so the run is replayed with the same faults.",
-             {knob_title(scene.scenario, knob)});
-  }
-  return {};
 }
 
 const Incident* Story::replayable_harm(const Scene& scene) const {

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <tuple>
 
 #include "ui/screens/playground/goal_guide.h"
@@ -33,8 +32,6 @@ class Story {
   bool has_missed_goal(const Scene& scene) const;
   // The main button has been pressed, and its move waits for the moment that the guide chose.
   bool awaits_timed_move(const Scene& scene) const;
-  // Says which setting has changed the past, for a few seconds. Otherwise it is empty.
-  std::string notice(const Scene& scene) const;
 
   GoalProgress goals;
   RemedyComparison comparison;
@@ -42,7 +39,7 @@ class Story {
 
  private:
   // Returns true if the user has changed a setting.
-  bool note_changed_run(const Scene& scene);
+  bool note_changed_run(RunDocument& scene);
   GoalEvidence evidence(const Scene& scene) const;
   bool assess_run(Workspace& workspace);
   void pause_at_new_violation(Workspace& workspace, Time since_us) const;
@@ -59,8 +56,6 @@ class Story {
 
   std::optional<Time> fruitless_move_us_;  // the user's latest fault, if no goal was met since
   std::size_t timed_move_count_ = 0;
-  std::string changed_setting_;
-  double changed_s_ = 0;
 };
 
 }  // namespace netsplit::ui

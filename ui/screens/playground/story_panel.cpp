@@ -240,10 +240,6 @@ std::string draw_story_panel(Workspace& workspace, const Story& story, Column& c
   take(draw_remedy_switch(workspace, column));
   chaos_switch(workspace, column);
   if (!compact && text.is_finished) take(draw_lesson_link(workspace, column));
-  if (const std::string notice = story.notice(workspace); !notice.empty()) {
-    column.paragraph(Type::caption, palette().orange, notice);
-    workspace.controls.add_text(OutlineRole::text, notice);
-  }
   carried_code_panel(workspace, column);
   return command;
 }
@@ -263,7 +259,6 @@ void write_story(JsonBuilder& out, Workspace& workspace, const Story& story) {
   write_next_move(out, text.main);
   out.key("headline").text(status.headline).key("sentence").text(status.sentence);
   out.key("price").text(status.price).key("note").text(text.note);
-  out.key("notice").text(story.notice(workspace));
   out.key("can_replay").flag(story.replayable_harm(workspace) != nullptr);
   const Outcomes* outcomes = story.comparison.outcomes(workspace);
   out.key("trial").text(outcomes != nullptr ? enumerator_name_of(outcomes->trial.verdict) : "");
