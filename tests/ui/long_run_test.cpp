@@ -1,12 +1,15 @@
 // A live run that plays for a long time: its memory, its discarded past, and a reload.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/library/library.h"
 #include "tests/ui/browser_tab.h"
+#include "ui/screen_picture.h"
 #include "ui/workspace/live.h"
 
 namespace netsplit::ui::long_run_test {
@@ -57,6 +60,17 @@ TEST_CASE("long run: the trace, the keyframes and the journal keep only the rece
   tab.command("step_back");
   CHECK(timeline.cursor_us() == horizon_us);
   CHECK_FALSE(timeline.divergence());
+
+  const auto draws_mark = [&](ImVec2 size) {
+    const std::vector<picture::Item> items = window_picture(tab.workspace(), size).items;
+    return std::any_of(items.begin(), items.end(),
+                       [](const picture::Item& item) { return item.text == "Discarded"; });
+  };
+  CHECK(draws_mark({390, 844}));
+  tab.command("lab");
+  tab.command("time_range:0,900000000");
+  CHECK(draws_mark({1366, 768}));
+  tab.command("learn");
 
   REQUIRE(tab.window().press("guide.restart"));
   tab.settle();

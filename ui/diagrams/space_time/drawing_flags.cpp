@@ -150,6 +150,18 @@ void SpaceTimeDrawing::draw_track(const Scene& scene) const {
              with_alpha(p.sky, 0.22f), r);
   draw::fill(surface_, {track_.x, track_.y, part(now), track_.h}, with_alpha(p.sky, 0.7f), r);
   if (view_->axis != Axis::real) return;
+  const Event* horizon = scene.timeline->horizon();
+  if (const float width = horizon != nullptr ? part(static_cast<double>(horizon->at_us)) : 0;
+      width > 0) {
+    const float y = track_.y + r;
+    draw::fill(surface_, {track_.x - 1, track_.y - 1, width + 1, track_.h + 2}, p.panel, 0);
+    draw::dashed(surface_, {track_.x, y}, {track_.x + width, y}, p.muted, px(1.5f), px(2), px(3));
+    const std::string_view label = t("Discarded");
+    const float room = draw::text_width(Type::small, label) + px(10);
+    const Rect plate{track_.x + std::max(0.f, (width - room) / 2), y - px(7), room, px(14)};
+    draw::fill(surface_, plate, p.panel, px(4));
+    draw::text_in(surface_, plate, Type::small, p.muted, label, draw::Align::center);
+  }
   // Pushes from outside.
   const std::vector<Input>& script = scene.session().setup().script;
   float last_mark = -1e9f;

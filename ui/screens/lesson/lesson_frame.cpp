@@ -107,11 +107,13 @@ std::string page_keys(Scene& scene, const Controls& controls, const NextAction& 
 static Rect draw_discarded_past(Controls& controls, const Rect& track, Time until_us) {
   const Surface surface = ImGui::GetWindowDrawList();
   const std::string_view label = t("Discarded");
-  const Rect stub{track.x, track.y,
-                  std::min(draw::text_width(Type::small, label) + px(2), track.w / 2), track.h};
+  const float label_width = draw::text_width(Type::small, label) + px(2);
+  const Rect stub{track.x, track.y, std::min(label_width, track.w / 3), track.h};
   const float y = track.center().y;
   draw::dashed(surface, {stub.x, y}, {stub.right(), y}, palette().muted, px(1.5f), px(2), px(3));
-  draw::text_in(surface, {stub.x, y - px(15), stub.w, px(13)}, Type::small, palette().muted, label);
+  // On a short track the label overhangs the stub, so it stays at the top, above the knob.
+  draw::text_in(surface, {stub.x, track.y - px(1.5f), label_width, px(13)}, Type::small,
+                palette().muted, label);
   controls.add_text(OutlineRole::text, t("The run before {} was discarded to save memory.",
                                          {clock_text(until_us, 0)}));
   return Rect::between({stub.right() + px(8), track.y}, track.max());
@@ -122,7 +124,8 @@ std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, cons
   const Palette& p = palette();
   ImDrawList* list = ImGui::GetWindowDrawList();
   const Zoom zoom(1.34f);
-  const int decimals = length_us < seconds(3) ? 3 : 2;
+  int decimals = length_us < seconds(3) ? 3 : 2;
+  if (length_us >= seconds(1000) && rect.w < px(160)) decimals = 0;  // a phone needs the room
   const float clock = draw::text_width(Type::mono, clock_text(length_us, decimals)) + px(4);
   Rect track{rect.x, rect.y, rect.w - clock - px(26), rect.h};
   Time from_us = 0;
