@@ -163,6 +163,24 @@ TEST_CASE("window: a message is dropped by the button beside it") {
   CHECK(window.seen()["messages"].empty());
 }
 
+TEST_CASE("window: a toast covers neither the content nor the actions of a selected message") {
+  for (const auto& [width, height] : {std::pair(1366.f, 768.f), std::pair(390.f, 844.f)}) {
+    Harness window(width, height);
+    window.app->command("seek:600000");
+    window.frames(2);
+    const auto message = window.seen()["messages"].at(0);
+    window.click(message["x"], message["y"]);
+    window.app->workspace().say_toast(std::string(60, 'x') + " " + std::string(60, 'x'));
+    window.frames(3);
+    const auto rect_of = [&](const char* name) {
+      const auto control = Harness::named(window.seen()["controls"], name);
+      REQUIRE(!control.is_null());
+      return Rect{control["x"], control["y"], control["w"], control["h"]};
+    };
+    CHECK_FALSE(rect_of("toast").overlaps(rect_of("offers")));
+  }
+}
+
 TEST_CASE("window: a click on a message shows its content with its actions") {
   Harness window;
   window.app->command("seek:600000");

@@ -14,8 +14,12 @@
 namespace netsplit::ui {
 namespace {
 
-std::vector<Rect> open_menus() {
+// The card with a selected node's or message's actions counts as a menu.
+std::vector<Rect> open_menus(const Controls& controls) {
   std::vector<Rect> menus;
+  for (const Control& control : controls.list) {
+    if (control.name == "offers") menus.push_back(control.rect);
+  }
   for (const ImGuiPopupData& popup : ImGui::GetCurrentContext()->OpenPopupStack) {
     const ImGuiWindow* window = popup.Window;
     if (window != nullptr && window->Active)
@@ -47,11 +51,11 @@ Bubble bubble_of(const Scene& scene, const Controls& controls, const Rect& canva
                  std::string_view text, float lead) {
   const ImVec2 size = ImGui::GetIO().DisplaySize;
   const Rect window{0, 0, size.x, size.y};
-  const std::vector<Rect> menus = open_menus();
+  const std::vector<Rect> menus = open_menus(controls);
   const bool narrow = scene.places.form == Form::narrow;
   std::vector<Rect> areas{canvas};
   for (const Control& control : controls.list) {  // the toast stays above the buttons it may name
-    if (control.name.starts_with("action.") || control.name == "guide.undo")
+    if (control.name.starts_with("action.") || control.name == "guide.restart")
       areas[0].h = std::min(areas[0].h, control.rect.y - canvas.y);
   }
   if (narrow) {

@@ -216,6 +216,7 @@ std::optional<std::size_t> OfferRow::draw(Scene& scene, Controls& controls,
   }
   draw::card(surface, rect_.grown(px(4)), palette().sky, palette().panel, px(10));
   write_content(surface, rect_);
+  controls.add("offers", rect_.grown(px(4)));
   if (!content.empty()) controls.add_text(OutlineRole::text, content);
   if (std::exchange(takes_focus_, false)) controls.focus_on(buttons.front().name);
   has_focus_ = false;
