@@ -116,6 +116,11 @@ Phrase joined(std::span<const Phrase> parts, std::string_view separator) {
   return result;
 }
 
+Phrase joined_with_and(std::span<const Phrase> parts) {
+  if (parts.size() < 2) return joined(parts, "");
+  return joined(parts.first(parts.size() - 1), ", ") + phrase(" and ") + parts.back();
+}
+
 // A letter for the kind, the number of arguments, the text's length, the text, the arguments.
 std::string encode_phrase(const Phrase& whole) {
   std::string text(1, phrase_kind_letters[static_cast<std::size_t>(whole.kind())]);

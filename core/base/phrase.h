@@ -74,6 +74,8 @@ Phrase count_phrase(std::uint64_t count);
 
 // The parts that are not empty, with the separator between them.
 Phrase joined(std::span<const Phrase> parts, std::string_view separator);
+// "a", "a and b", or "a, b and c".
+Phrase joined_with_and(std::span<const Phrase> parts);
 
 // Serializes a phrase, so that a Worker can send it to the window.
 std::string encode_phrase(const Phrase& whole);

@@ -204,6 +204,7 @@ struct Views {
   bool stamps_form_cut = false;  // each node's last stamp lies on a cut, which is drawn
   std::vector<NodeId> leaders;   // drawn filled
   Phrase summary;                // of the whole system, for a playground's status; may be empty
+  bool is_stalled = false;       // the summary says why no request can succeed at the moment
   std::vector<NodeState> states;
   std::vector<UnsavedField> unsaved;
   // The protocol keeps logical clocks of its own, so the window hides those of the engine.

@@ -91,15 +91,19 @@ struct Facts {
   }
 };
 
+inline std::string with_commas_only(const std::string& names) {
+  return std::regex_replace(names, std::regex(" and "), ", ");
+}
+
 inline bool lists_faulty_nodes(const Facts& run, Match m) {
-  return m[2] == run.nodes_that([&](const NodeView& node) {
+  return with_commas_only(m[2]) == run.nodes_that([&](const NodeView& node) {
     if (m[1] == "Wrong clock") return std::abs(node.wall_error_us) >= milliseconds(100);
     return node.condition == (m[1] == "Down" ? Condition::down : Condition::paused);
   });
 }
 
 inline bool is_listed_in(const std::string& names, const std::string& name) {
-  return (", " + names + ", ").find(", " + name + ", ") != std::string::npos;
+  return (", " + with_commas_only(names) + ", ").find(", " + name + ", ") != std::string::npos;
 }
 
 // Clients forward nothing, so a client may still reach both sides of a partition.
@@ -262,9 +266,10 @@ inline const std::vector<CaptionRule>& caption_rules() {
          return run.is_waiting(m[1]) || run.last_outcome(m[1]) != Outcome::ok;
        }},
       {R"((\w+) is still waiting)", [](auto& run, Match m) { return run.is_waiting(m[1]); }},
-      {R"((\w+)'s last request (did not|has an unknown))",
+      {R"(A request from (\w+) (did not|has an unknown|timed out))",
        [](auto& run, Match m) {
-         return run.last_outcome(m[1]) == (m[2] == "did not" ? Outcome::failed : Outcome::unknown);
+         const Outcome named = m[2] == "did not" ? Outcome::failed : Outcome::unknown;
+         return run.has_operation(m[1], [&](const auto& one) { return one.outcome == named; });
        }},
       {R"((\w+)'s requests succeed again)",
        [](auto& run, Match m) { return run.last_outcome(m[1]) == Outcome::ok; }},
@@ -335,6 +340,13 @@ inline const std::vector<CaptionRule>& caption_rules() {
          return done.empty() || run.now_us - done.back().at_us > seconds(1);
        }},
       {R"((\w+) voted yes, so it cannot decide alone)", is_in_doubt},
+      {R"(((?:\w+, )*\w+ and \w+) voted yes, so they cannot decide alone)",
+       [](auto& run, Match m) {
+         static const std::regex name(R"((\w+))");
+         const std::string names = with_commas_only(m[1]);
+         return std::all_of(std::sregex_iterator(names.begin(), names.end(), name), {},
+                            [&](Match one) { return is_in_doubt(run, one); });
+       }},
       {R"((\w+) learned the decision from (\w+))",
        [](auto& run, Match m) {
          return run.saw(deliver, {{"node", m[1]}, {"peer", m[2]}, {"label", "Commit"}}) ||

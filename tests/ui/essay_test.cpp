@@ -284,7 +284,8 @@ TEST_CASE("essay: a wall is named as one partition, and heals as one") {
   press_and_wait(figure, "status.next_moment");
   REQUIRE(figure.window().press("suggestion.0"));
   figure.window().frames(3, 0.1);
-  CHECK(figure.window().seen()["storyline"]["sentence"] == "A partition cuts off Replica 2, Ben.");
+  CHECK(figure.window().seen()["storyline"]["sentence"] ==
+        "A partition cuts off Replica 2 and Ben.");
   figure.window().app->press("link.s1,s2");
   figure.window().frames(3);
   REQUIRE(figure.window().press(button_labelled(figure, "Heal this partition")));

@@ -10,6 +10,11 @@
 namespace netsplit::ui {
 namespace {
 
+std::string punctuated(const std::string& headline) {
+  const bool has_stop = headline.empty() || headline.find_last_of(".?!:") == headline.size() - 1;
+  return has_stop ? headline : headline + ".";
+}
+
 // Returns false if the text needs more room. On no surface it only measures.
 bool write_caption(Surface surface, const Rect& rect, const FigureCaption& caption, bool is_small) {
   const Type strong = is_small ? Type::caption_strong : Type::strong;
@@ -38,9 +43,7 @@ bool write_caption(Surface surface, const Rect& rect, const FigureCaption& capti
     }
     return true;
   };
-  const bool has_stop = caption.headline.empty() ||
-                        caption.headline.find_last_of(".?!:") == caption.headline.size() - 1;
-  return write(strong, ink, caption.headline + (has_stop ? "" : ".")) &&
+  return write(strong, ink, punctuated(caption.headline)) &&
          write(body, palette().text, caption.sentence);
 }
 
@@ -71,8 +74,9 @@ FigurePlaces arrange_figure(Scene& scene, const Rect& window, float caption_line
 void draw_figure_caption(Controls& controls, const Rect& rect, const FigureCaption& caption) {
   const bool fits = write_caption(nullptr, rect, caption, false);
   write_caption(ImGui::GetWindowDrawList(), rect, caption, !fits);
-  controls.add_text(OutlineRole::text,
-                    caption.headline + (caption.headline.empty() ? "" : ". ") + caption.sentence);
+  controls.add_text(
+      OutlineRole::text,
+      punctuated(caption.headline) + (caption.headline.empty() ? "" : " ") + caption.sentence);
 }
 
 bool figure_play_button(Workspace& workspace, Rect& row, bool is_loud) {

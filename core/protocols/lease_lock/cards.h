@@ -21,9 +21,11 @@ void add_client_card(const View<P>& world, NodeId id, const Client& client, Node
     if (id == holder) return card.item(phrase("Holds the lock"), viz::Status::good);
     return card.item(phrase("“I hold the lock”"), viz::Status::warning);
   }
-  if (const OperationRecord* write = latest_operation(world, id))
-    card.note(write->outcome == Outcome::ok ? phrase("Has written")
-                                            : phrase("Write not confirmed"));
+  const OperationRecord* write = latest_operation(world, id);
+  if (write == nullptr) return;
+  if (write->outcome == Outcome::ok) return card.note(phrase("Has written"));
+  card.note(write->outcome == Outcome::failed ? phrase("Write failed")
+                                              : phrase("Write not confirmed"));
 }
 
 // Storage remembers neither a rejection nor an overwritten text, so both come from its responses.

@@ -53,7 +53,7 @@ void add_write_marks(const View<P>& world, viz::Views& views) {
       const std::string overwritten = world.name(newest_writer);
       views.marks.push_back({event.index, viz::Status::bad,
                              views.text(phrase("stale write accepted")),
-                             views.text(phrase("{}'s write arrived after its lease had expired, "
+                             views.text(phrase("{}'s write arrived after its lease had ended, "
                                                "and overwrote {}'s newer write.",
                                                {world.name(event.peer), overwritten}))});
     }

@@ -43,6 +43,7 @@ inline const OperationRecord* latest_completed(const RunView& world, NodeId clie
 // Requires: the stale reads have been marked.
 inline void add_latest_outcome(const RunView& world, NodeId client, const viz::Views& views,
                                viz::CardWriter& card) {
+  if (latest_operation(world, client) == nullptr) return;
   const OperationRecord* last = latest_completed(world, client);
   if (last == nullptr) return card.note(phrase("No response yet"));
   const bool is_read = last->operation.name == "read";

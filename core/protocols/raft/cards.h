@@ -71,15 +71,23 @@ inline Phrase log_agreement(const std::vector<Listed>& servers) {
   return common.value > 0 ? phrase("All logs agree up to entry {}.", {common.value}) : Phrase();
 }
 
-inline Phrase cluster_summary(const RunView& world, const std::vector<Listed>& servers) {
+inline void add_summary(const RunView& world, const std::vector<Listed>& servers,
+                        viz::Views& views) {
   const Listed* leader = nullptr;
   for (const Listed& one : servers) {
     if (one.leads() && (leader == nullptr || one.server->disk.term > leader->server->disk.term))
       leader = &one;
   }
-  if (leader == nullptr) return phrase("There is no leader.");
-  return phrase("{} leads in term {}.", {world.name(leader->id), leader->server->disk.term.value}) +
-         " " + log_agreement(servers);
+  views.is_stalled = leader == nullptr || world.condition(leader->id) == Condition::paused;
+  if (leader == nullptr) {
+    views.summary = phrase("There is no leader.");
+  } else if (views.is_stalled) {
+    views.summary = phrase("The paused leader has no successor yet.");
+  } else {
+    views.summary =
+        phrase("{} leads in term {}.", {world.name(leader->id), leader->server->disk.term.value}) +
+        " " + log_agreement(servers);
+  }
 }
 
 template <class P>
@@ -95,7 +103,7 @@ void add_cards(const View<P>& world, viz::Views& views) {
     add_role(world, id, *server, card);
     add_log_end(world, id, *server, longest, card);
   }
-  views.summary = cluster_summary(world, servers);
+  add_summary(world, servers, views);
   world.template for_each<Client>([&](NodeId id, const Client&) {
     viz::CardWriter card(views, id, 1);
     add_latest_outcome(world, id, views, card);

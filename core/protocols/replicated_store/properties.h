@@ -55,8 +55,8 @@ Verdict no_lost_write(const View<P>& view) {
     });
   for (const auto& [post, writer] : stored)
     if (!shown.contains(post))
-      return violated(phrase("{}'s post {} was acknowledged, but no replica has it.",
-                             {view.name(writer), post}),
+      return violated(phrase("{}'s {} was acknowledged, but no replica has it.",
+                             {view.name(writer), phrase("post {}", {post})}),
                       {writer});
   return holds();
 }

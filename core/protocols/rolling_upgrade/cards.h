@@ -21,8 +21,9 @@ void add_cards(const View<P>& world, viz::Views& views) {
     card.value(is_wrong ? viz::bad(amount) : amount);
     if (is_wrong)
       card.item(phrase("Misread: order {}", {order.number}), viz::Status::bad);
-    else if (has_order)
-      card.item(phrase("Order {}", {order.number}), viz::Status::good);
+    else if (has_order)  // the first service only writes, and cannot know how its order is read
+      card.item(phrase("Order {}", {order.number}),
+                id.value == 0 ? viz::Status::plain : viz::Status::good);
     card.item(phrase("Version {}", {service.disk.version}));
     card.item(is_tagged ? phrase("Fields by tag") : phrase("Fields by position"));
   });

@@ -37,8 +37,10 @@ struct Doubt {
   bool committed = false;
 };
 
+// `waiting` names all shards that have been in doubt for a while, and still are.
 template <class P>
-void add_doubt(const View<P>& world, NodeId shard, const Doubt& doubt, viz::Views& views) {
+void add_doubt(const View<P>& world, NodeId shard, const Doubt& doubt,
+               const std::vector<Phrase>& waiting, viz::Views& views) {
   constexpr Time retries_until_blocked = 3;
   const Time to_us = doubt.end != nullptr ? doubt.end->at_us : never_us;
   const Time length_us = std::min(to_us, world.now_us()) - doubt.from_us;
@@ -50,8 +52,12 @@ void add_doubt(const View<P>& world, NodeId shard, const Doubt& doubt, viz::View
       views.text(doubt.end != nullptr && !is_blocked ? phrase("in doubt")
                                                      : phrase("in doubt, holding its lock"));
   bar.sentence = views.text(
-      phrase("{} voted yes, so it cannot decide alone, and nobody has told it the decision.",
-             {world.name(shard)}));
+      doubt.end == nullptr && waiting.size() > 1
+          ? phrase(
+                "{} voted yes, so they cannot decide alone, and nobody has told them the decision.",
+                {joined_with_and(waiting)})
+          : phrase("{} voted yes, so it cannot decide alone, and nobody has told it the decision.",
+                   {world.name(shard)}));
   views.bars.push_back(bar);
   if (doubt.end == nullptr) return;
   const Phrase outcome = doubt.committed ? phrase("committed") : phrase("aborted");
@@ -89,7 +95,12 @@ void add_doubts(const View<P>& world, viz::Views& views) {
   };
   viz::for_each_event<Commit>(world, views, EventKind::deliver, end_with(true));
   viz::for_each_event<Abort>(world, views, EventKind::deliver, end_with(false));
-  for (const auto& [key, doubt] : doubts) add_doubt(world, key.second, doubt, views);
+  std::vector<Phrase> waiting;
+  for (const auto& [key, doubt] : doubts) {
+    if (doubt.end == nullptr && world.now_us() - doubt.from_us >= world.params().retry_us)
+      waiting.emplace_back(world.name(key.second));
+  }
+  for (const auto& [key, doubt] : doubts) add_doubt(world, key.second, doubt, waiting, views);
 }
 
 template <class P>

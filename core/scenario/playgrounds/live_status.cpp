@@ -86,10 +86,16 @@ bool has_timed_out(const Trace& trace, const OperationRecord& operation) {
   return first >= trace.first() && trace[first].kind == EventKind::timer;
 }
 
-Phrase outage_sentence(Outcome outcome, const std::string& client) {
-  if (outcome == Outcome::failed) return phrase("{}'s last request did not succeed.", {client});
-  if (outcome == Outcome::unknown)
-    return phrase("{}'s last request has an unknown outcome.", {client});
+// An outage lasts while the client makes further requests, so this is not about its last one.
+Phrase outage_sentence(const Trace& trace, const OperationRecord& operation,
+                       const std::string& client) {
+  if (operation.outcome == Outcome::failed)
+    return phrase("A request from {} did not succeed.", {client});
+  if (operation.outcome == Outcome::unknown) {
+    return has_timed_out(trace, operation)
+               ? phrase("A request from {} timed out.", {client})
+               : phrase("A request from {} has an unknown outcome.", {client});
+  }
   return phrase("{} is still waiting for a response.", {client});
 }
 
@@ -111,7 +117,7 @@ void add_outages(const RunMoment& run, const std::vector<const OperationRecord*>
     if ((is_late || is_lost) && !was_client_stopped(run, *operation)) {
       const Time from_us = std::min(end_us, operation->invoked_us + patience);
       if (!outage) outage = {LiveStatus::unavailable, from_us, never_us, client, {}, {}};
-      outage->sentence = outage_sentence(operation->outcome, name);
+      outage->sentence = outage_sentence(run.trace, *operation, name);
     }
     if (!is_ok || !outage || end_us < outage->from_us) continue;
     outage->to_us = end_us;

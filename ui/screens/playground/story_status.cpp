@@ -93,7 +93,8 @@ std::optional<StoryStatus> unproven_status(const Scene& scene, const StandingFau
   constexpr Time settling_s = 4;
   constexpr Time searched_s = 60;
   const std::optional<Time> disturbed_us = last_disturbance_us(scene);
-  if (!disturbed_us && !faults.any()) return std::nullopt;
+  const bool is_stalled = scene.views.shown().is_stalled;
+  if (!disturbed_us && !faults.any() && !is_stalled) return std::nullopt;
   const Time now_us = scene.timeline->cursor_us();
   const Time second_us = playback_second_us(scene.scenario);
   const std::vector<OperationRecord> recent =
@@ -106,12 +107,14 @@ std::optional<StoryStatus> unproven_status(const Scene& scene, const StandingFau
     is_waiting = is_waiting || (!is_later && operation.outcome == Outcome::pending);
   }
   if (faults.any()) {
-    return StoryStatus{disturbed_status, viz::Status::plain,
-                       std::string(is_served && !is_waiting ? t("Still serving requests")
+    return StoryStatus{
+        disturbed_status, viz::Status::plain,
+        std::string(is_served && !is_waiting && !is_stalled ? t("Still serving requests")
                                                             : t("A fault is in effect")),
-                       standing_faults_text(scene, faults)};
+        standing_faults_text(scene, faults)};
   }
-  const bool has_settled = now_us - *disturbed_us >= settling_s * second_us;
+  const bool has_settled =
+      !is_stalled && now_us - disturbed_us.value_or(0) >= settling_s * second_us;
   if (has_settled && !is_waiting && (is_served || recent.empty())) return std::nullopt;
   return StoryStatus{
       disturbed_status,
@@ -171,6 +174,7 @@ StoryStatus troubled_status(const Scene& scene, const LiveReport& report) {
   } else if (report.status == LiveStatus::blocked) {
     status.flag = flag_of(scene, cause);
     status.headline = status.flag->text;
+    if (report.faults.any()) status.sentence += " " + standing_faults_text(scene, report.faults);
   } else if (report.is_total_outage) {
     status.headline = t("Unavailable");
   } else {
@@ -186,7 +190,7 @@ std::string standing_faults_text(const Scene& scene, const StandingFaults& fault
     std::vector<Phrase> each;
     each.reserve(nodes.size());
     for (const NodeId node : nodes) each.emplace_back(scene.session().node_name(node));
-    return joined(each, ", ");
+    return joined_with_and(each);
   };
   std::vector<Phrase> parts;
   if (!faults.down.empty()) parts.push_back(phrase("Down: {}.", {names(faults.down)}));
