@@ -14,6 +14,7 @@
 
 #include "core/library/library.h"
 #include "tests/ui/browser_tab.h"
+#include "ui/diagrams/playground_picture.h"
 #include "ui/screens/playground/playground_screen.h"
 
 namespace netsplit::ui::essay_test {
@@ -265,6 +266,43 @@ TEST_CASE("essay: a reader's move cancels the rest of the story, and outdates it
   figure.window().frames(60, 0.1);
   CHECK(cards_of(figure).find("Misread") == std::string::npos);
   CHECK(figure.window().seen()["storyline"]["sentence"].get<std::string>().starts_with("Click"));
+}
+
+TEST_CASE("essay: a suggestion plays until its effect shows, and then stops") {
+  // A pattern for the cards, which the caption follows.
+  const std::map<std::string, std::string> ends = {
+      {"fig-administrator", "(Call \\d+ failed.*){3}Unchecked changes: Site received a call"},
+      {"fig-bandwidth", "Version 24.*An update took .* to reach Branch"},
+      {"fig-fencing", "ada: token 1; Write failed"},
+      {"fig-homogeneous", "shop: [^|]*Order \\d; Version 2.*billing: [^|]*Order \\d .ok."},
+      {"fig-partition", "Read .100: stale.*ada: Read .40; Reaches 3 of 3.*Ada read .100"},
+      {"fig-saga", "Order 2; Completed.*Parcel shipped"},
+      {"fig-secure", "Paid .ok..*Click a node"},
+      {"fig-topology", "failed calls.*A request from Client timed out"},
+      {"fig-transport-cost", "have not reached r1. One copy.*have not reached r1, r2 and r3"},
+      {"fig-vector-clocks", "carl: 2; Lamport clock; Before Ben"}};
+  for (const auto& [id, patterns] : claims) {
+    const std::string address = "#" + id;
+    CAPTURE(address);
+    BrowserTab figure(720, 600, address, true);
+    for (std::size_t i = 0; i < 2 * patterns.size(); ++i) figure.command("next_move");
+    figure.rest();
+    press_and_wait(figure, "suggestion.0");
+    std::string shown = cards_of(figure);
+    for (const OutlineItem& item : figure.workspace().controls.outline) shown += item.label + " ";
+    CAPTURE(shown);
+    if (ends.contains(id)) CHECK(std::regex_search(shown, std::regex(ends.at(id))));
+    if (id == "fig-vector-clocks") CHECK(recent_period(figure.workspace(), 300).from_us == 0);
+  }
+}
+
+TEST_CASE("essay: a caption calls a lost post what its card calls it") {
+  BrowserTab figure(720, 600, "#fig-conflict", true);
+  press_and_wait(figure, "status.next_moment");
+  figure.command("heal_everything");
+  figure.window().frames(40, 0.1);
+  CHECK(figure.window().seen()["storyline"]["sentence"] ==
+        "Ada's post “Lunch at one?” was acknowledged, but no replica has it.");
 }
 
 TEST_CASE("essay: a closing moment survives a reload, and does not disturb the next telling") {

@@ -78,10 +78,12 @@ Period recent_period(const Scene& scene, float width) {
   const auto span_us =
       static_cast<Time>(seconds * static_cast<float>(playback_second_us(scene.scenario)));
   if (scene.has_storyline()) {  // a scene is short, and its diagram stands still
-    Time last_us = scene.timeline->cursor_us();
+    Time last_us = 0;
     for (const StoryMoment& moment : scene.scenario.playground->storyline->moments)
       last_us = std::max(last_us, moment.at_us);
-    return {std::max<Time>(0, last_us - span_us), last_us};
+    // Beyond the story, the diagram shrinks to half its scale before it scrolls.
+    const Time to_us = std::max(last_us, scene.timeline->cursor_us());
+    return {std::max({Time{0}, last_us - span_us, to_us - 2 * span_us}), to_us};
   }
   const Time to_us = std::max(span_us, scene.timeline->cursor_us() + span_us / 12);
   return {to_us - span_us, to_us};

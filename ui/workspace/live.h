@@ -17,7 +17,8 @@ namespace netsplit::ui {
 // playground has a storyline.
 void begin_playground(RunDocument& document);
 
-// A storyline is on its way to its next moment, and does not pause at a violation.
+// A storyline is on its way to its next moment, or plays out a suggestion. It then does not pause
+// at a violation.
 bool is_between_moments(const OpenRun& run);
 
 // `generator` is Action::traffic or Action::chaos.
@@ -32,7 +33,8 @@ void set_rate(RunDocument& document, Action generator, Rate rate);
 // The suggestion's title, or a notice that it is waiting.
 std::string suggestion_label(const OpenRun& run, std::size_t index);
 // Injects the suggestion's faults now, or as soon as a node has the state that it waits for. A
-// second call while it waits cancels it. Requires: the playground has this suggestion.
+// second call while it waits cancels it. A storyline then plays for a limited time.
+// Requires: the playground has this suggestion.
 void take_suggestion(RunDocument& document, std::size_t index);
 // Makes each move as soon as it is due, in place of those that were waiting, and plays.
 void make_moves(RunDocument& document, std::vector<PlannedMove> moves);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <vector>
 
 #include "core/protocols/parts/cards.h"
 #include "core/protocols/parts/link_view.h"
@@ -37,16 +38,22 @@ void add_cards(const View<P>& world, viz::Views& views) {
   viz::for_each_event<Batch>(
       world, views, EventKind::deliver,
       [&](const Event& event, const Batch&) { senders[event.node] = event.peer; });
+  std::vector<Phrase> behind;
   world.template for_each<Replica>([&](NodeId id, const Replica& replica) {
     viz::CardWriter card(views, id, 1);
     const std::size_t lag = updates - std::min(updates, replica.disk.log.size());
-    if (lag > 1) return card.item(phrase("{} behind", {lag}), viz::Status::bad);
+    if (lag > 1) {
+      behind.emplace_back(world.name(id));
+      return card.item(phrase("{} behind", {lag}), viz::Status::bad);
+    }
     if (!senders.contains(id)) return;
     if (is_billed(senders[id], id))
       card.item(phrase("Billed copy"), viz::Status::warning);
     else
       card.item(phrase("Free, via {}", {world.name(senders[id])}), viz::Status::good);
   });
+  if (!behind.empty())
+    views.summary = phrase("The updates have not reached {}.", {joined_with_and(behind)});
 }
 
 }  // namespace netsplit::replica_fanout

@@ -31,13 +31,17 @@ void add_link_queue(const View<P>& world, viz::Views& views) {
 // An update that has queued for longer than the staleness target is out of date when it arrives.
 template <class P>
 void mark_stale_updates(const View<P>& world, viz::Views& views) {
-  viz::for_each_event<
-      Update>(world, views, EventKind::deliver, [&](const Event& event, const Update&) {
-    if (event.cause < views.trace->first()) return;
-    const Time age_us = event.at_us - (*views.trace)[event.cause].at_us;
-    if (age_us <= rounds_behind_limit * world.params().period_us) return;
-    views.marks.push_back({event.index, viz::Status::bad, views.text(phrase("stale update")), {}});
-  });
+  viz::for_each_event<Update>(
+      world, views, EventKind::deliver, [&](const Event& event, const Update&) {
+        if (event.cause < views.trace->first()) return;
+        const Time age_us = event.at_us - (*views.trace)[event.cause].at_us;
+        if (age_us <= rounds_behind_limit * world.params().period_us) return;
+        views.marks.push_back(
+            {event.index, viz::Status::bad, views.text(phrase("stale update")),
+             views.text(
+                 phrase("An update took {} to reach {}, and was out of date when it arrived.",
+                        {format_time_for_people(age_us), world.name(event.node)}))});
+      });
 }
 
 template <class P>

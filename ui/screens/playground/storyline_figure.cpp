@@ -38,7 +38,7 @@ std::optional<Incident> present_trouble(const Scene& run) {
 
 std::string trouble_sentence(const Scene& run) {
   const std::optional<Incident> trouble = present_trouble(run);
-  if (!trouble) return {};
+  if (!trouble) return run.views.shown_text(run.views.shown().summary);
   const std::string text = capitalized(run.views.shown_text(trouble->sentence));
   return text.ends_with('.') ? text : text + ".";
 }
@@ -83,13 +83,15 @@ FigureCaption storyline_caption(const Workspace& workspace, const Story& story,
   sentences.reserve(runs.size());
   for (const StagedRun& staged : runs) sentences.push_back(trouble_sentence(*staged.run));
   if (sentences.front() == sentences.back()) {
-    if (!sentences.front().empty()) return {{}, {}, sentences.front()};
-    if (const StandingFaults& faults = story.report().faults; faults.any())
-      return {{}, {}, standing_faults_text(workspace, faults)};
-    return {{}, {}, fault_invitation(workspace)};
+    const std::vector<Phrase> parts{sentences.front(),
+                                    standing_faults_text(workspace, story.report().faults)};
+    const std::string sentence = joined(parts, " ").english();
+    return {{}, {}, sentence.empty() ? fault_invitation(workspace) : sentence};
   }
-  const std::size_t troubled = sentences.front().empty() ? 1 : 0;
-  return {{}, runs[troubled].title + ":", sentences[troubled]};
+  if (sentences.front().empty()) return {{}, runs.back().title + ":", sentences.back()};
+  if (!sentences.back().empty())
+    sentences.front() += " " + runs.back().title + ": " + sentences.back();
+  return {{}, runs.front().title + ":", sentences.front()};
 }
 
 struct SceneButton {
