@@ -519,6 +519,8 @@ class Verifier {
       coverage.constant_compared |= other->constant_compared;
       coverage.node_differences.insert(other->node_differences.begin(),
                                        other->node_differences.end());
+      coverage.unhandled_failures.insert(other->unhandled_failures.begin(),
+                                         other->unhandled_failures.end());
     }
     return coverage;
   }
@@ -538,6 +540,22 @@ class Verifier {
            : finds_nothing_new_        ? VerifyStop::nothing_new
            : control_.is_out_of_time() ? VerifyStop::time
                                        : VerifyStop::runs;
+  }
+
+  // Unhandled failures in other runs do not invalidate a counterexample that has none.
+  static bool is_counterexample_in_node(const Exercised& exercised,
+                                        const VerifiedProperty& property) {
+    if (!property.counterexample || !difference_in_all_runs(exercised).empty()) return false;
+    fuzz::CheckProbe probe;
+    const ProbeScope scope(&probe);
+    Result<std::unique_ptr<Session>> made =
+        make_session(property.counterexample->found.scenario.setup);
+    if (!made) return false;
+    Session& run = *made.value();
+    while (run.properties()[property.place].standing != PropertyStatus::violated &&
+           run.step_unrecorded()) {
+    }
+    return probe.coverage().unhandled_failures.empty();
   }
 
   void conclude() {
@@ -563,7 +581,7 @@ class Verifier {
     const Phrase difference = difference_from_node(exercised);
     if (!difference.empty()) report_.variations.clear();
     for (VerifiedProperty& property : report_.properties) {
-      if (!difference.empty()) {
+      if (!difference.empty() && !is_counterexample_in_node(exercised, property)) {
         property.obstacle = difference;
         property.counterexample.reset();
       }

@@ -137,6 +137,14 @@ bool no_call_gets_response(const Session& initial) {
   });
 }
 
+Phrase difference_phrase(const Exercised& exercised,
+                         const std::pair<std::int64_t, std::string>& difference) {
+  const auto& [offset, warning] = difference;
+  return phrase(
+      "Node.js would run {} differently: {}",
+      {line_phrase(exercised.scenario.setup, offset), supplied(explain::printable(warning))});
+}
+
 }  // namespace
 
 bool has_exact_latencies(const Setup& setup, const check::FaultRules& rules) {
@@ -216,13 +224,16 @@ std::vector<TriedCall> tried_calls(const Exercised& exercised) {
 }
 
 Phrase difference_from_node(const Exercised& exercised) {
+  const Phrase difference = difference_in_all_runs(exercised);
+  const auto& failures = exercised.coverage.unhandled_failures;
+  if (!difference.empty() || failures.empty()) return difference;
+  return difference_phrase(exercised, *failures.begin());
+}
+
+Phrase difference_in_all_runs(const Exercised& exercised) {
   const fuzz::ScriptCoverage& coverage = exercised.coverage;
-  if (!coverage.node_differences.empty()) {
-    const auto& [offset, warning] = *coverage.node_differences.begin();
-    return phrase(
-        "Node.js would run {} differently: {}",
-        {line_phrase(exercised.scenario.setup, offset), supplied(explain::printable(warning))});
-  }
+  if (!coverage.node_differences.empty())
+    return difference_phrase(exercised, *coverage.node_differences.begin());
   // A saved array, Map or Set comes back as a copy, which is not identical to the constant that it
   // was in Node.js. core/script/interpreter/mistakes.cpp reports both halves of this condition.
   if (!coverage.constant_saved || !coverage.constant_compared) return {};

@@ -5,7 +5,9 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { netsplit } from './harness.mjs';
 
-function verify(description) {
+// The driver catches its failures, because an unhandled one would leave every property not tested.
+function verify({ drive, ...description }) {
+  if (drive) description.drive = `async (parts) => { try { await (${drive})(parts); } catch {} }`;
   const { stdout, stderr, status } =
     netsplit('verify', description, '--json', '--threads', '1', '--runs', '200');
   assert.notEqual(status, 2, stderr);

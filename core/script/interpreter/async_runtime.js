@@ -434,8 +434,8 @@
     const { self, failed_call } = native.frame();
     const what = failed_call ? `a failure of its call ${failed_call}`
       : `Failure("${failure.code}")`;
-    native.difference(`${self.constructor.name} does not handle ${what}. That would end a ` +
-      "Node.js process, but here it ends only the function: use try and await, or .catch()");
+    native.unhandledFailure(`${self.constructor.name} does not handle ${what}. That would ` +
+      "end a Node.js process, but here it ends only the function: use try and await, or .catch()");
   };
 
   /** @type {(ticket: Fields, result: Promise<unknown>) => Promise<void>} */

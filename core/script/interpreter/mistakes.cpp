@@ -56,6 +56,12 @@ void Mistakes::add_natives(JSValueConst native) {
                           machine.mistakes.note_difference(machine.text(given[0]));
                           return JS_UNDEFINED;
                         });
+  machine_.add_function(native, "unhandledFailure", 1,
+                        [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+                          Machine& machine = Machine::of(context);
+                          machine.mistakes.note_difference(machine.text(given[0]), true);
+                          return JS_UNDEFINED;
+                        });
   machine_.add_function(native, "simplification", 1,
                         [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
                           Machine& machine = Machine::of(context);
@@ -148,21 +154,24 @@ Fault Mistakes::at_line(int line, int column, const std::string& text) const {
   return role != nullptr ? source.fault_at_member(role->name, {}, text) : Fault{0, 0, text};
 }
 
-void Mistakes::note_difference(const std::string& text) {
+void Mistakes::note_difference(const std::string& text, bool is_unhandled_failure) {
   int column = 0;
   const int line = quickjs_calling_line(machine_.context(), &column);
   const Role* role = machine_.running_role;
-  if (line > 0 || role == nullptr || role->is_own) warn_of_difference(at_line(line, column, text));
+  if (line > 0 || role == nullptr || role->is_own)
+    warn_of_difference(at_line(line, column, text), is_unhandled_failure);
 }
 
-void Mistakes::warn_of_difference(const Fault& warning) {
+void Mistakes::warn_of_difference(const Fault& warning, bool is_unhandled_failure) {
   warn_once(warning);
   const std::size_t offset = machine_.source().offset_of(warning.line, warning.column);
   const Observation difference{.kind = Observation::Kind::differs_from_node,
+                               .number = is_unhandled_failure ? 1 : 0,
                                .value = static_cast<std::int64_t>(offset),
                                .text = warning.text};
   observe(difference);
-  if (machine_.view == nullptr) difference_ = difference;  // a caption is no part of the run
+  // A caption is no part of the run, and an unhandled failure says nothing about other runs.
+  if (machine_.view == nullptr && !is_unhandled_failure) difference_ = difference;
 }
 
 Fault Mistakes::at_function(JSValueConst function, std::string text) const {

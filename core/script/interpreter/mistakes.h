@@ -38,7 +38,7 @@ class Mistakes {
   // a part alone gets no warning.
   void note(const std::string& text);
   // The same, for code whose result differs from that in Node.js, which voids every verdict.
-  void note_difference(const std::string& text);
+  void note_difference(const std::string& text, bool is_unhandled_failure = false);
   // Warns when a queue gets its first request, if the script cannot delete a message.
   void note_event(const Role& role, const Happening& happening);
   void note_unhandled(const Role& role, const Happening& happening);
@@ -55,7 +55,7 @@ class Mistakes {
   bool is_new(std::string key);
   // Reports each warning once, also while the script is loading.
   void warn_once(const Fault& warning);
-  void warn_of_difference(const Fault& warning);
+  void warn_of_difference(const Fault& warning, bool is_unhandled_failure = false);
   Fault at_line(int line, int column, const std::string& text) const;
   void note_lost_identity();
   void note_loss(const Role& role, const PackedValues::Loss& loss);

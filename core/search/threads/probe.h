@@ -63,7 +63,7 @@ struct Observation {
     saving_may_matter,
     saving_mattered,      // with the semantics of Node.js; `text` is the warning, with its place
     constant_changed,     // likewise
-    differs_from_node,    // with any semantics; `text` is the warning
+    differs_from_node,    // with any semantics; `number` is 1 for an unhandled failure
     remark,               // for the report; `number` is a Remark
     simplification_used,  // `text` is its name in assumption_variations.cpp
 
