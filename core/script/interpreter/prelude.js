@@ -14,6 +14,8 @@
  * @property {(kind: string, name: string, exists: boolean) => string} schemaWarning  or ""
  * @property {(stack: string | undefined, word: string, text: string) => void} warn
  * @property {(text: string) => void} note  warns at the script's line that is running
+ * @property {(text: string) => void} difference  the same, for a difference from Node.js
+ * @property {(text: string) => void} unhandledFailure  the same, for one in this run only
  * @property {(name: string) => void} simplification
  * @property {(line: string, stack: string | undefined) => void} print
  * @property {() => boolean} isInHandler
