@@ -296,6 +296,21 @@ TEST_CASE("essay: a suggestion plays until its effect shows, and then stops") {
   }
 }
 
+TEST_CASE("essay: a request whose client crashes has an unknown outcome, and has not timed out") {
+  for (const auto& [address, client] : {std::pair{"#fig-2pc", "shop"}, {"#fig-partition", "ada"}}) {
+    BrowserTab figure(720, 600, address, true);
+    press_and_wait(figure, "status.next_moment");
+    REQUIRE(figure.window().press("suggestion.0"));
+    figure.window().frames(2, 0.05);
+    figure.window().app->command("crash_node", client);
+    figure.window().frames(3);
+    const std::string cards = cards_of(figure);
+    CAPTURE(cards);
+    CHECK(cards.find("Outcome unknown") != std::string::npos);
+    CHECK(cards.find("timed out") == std::string::npos);
+  }
+}
+
 TEST_CASE("essay: a caption calls a lost post what its card calls it") {
   BrowserTab figure(720, 600, "#fig-conflict", true);
   press_and_wait(figure, "status.next_moment");

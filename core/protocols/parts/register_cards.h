@@ -46,6 +46,8 @@ inline void add_latest_outcome(const RunView& world, NodeId client, const viz::V
   if (latest_operation(world, client) == nullptr) return;
   const OperationRecord* last = latest_completed(world, client);
   if (last == nullptr) return card.note(phrase("No response yet"));
+  if (last->completed_us == never_us)  // the client crashed while it waited
+    return card.item(phrase("Outcome unknown"), viz::Status::warning);
   const bool is_read = last->operation.name == "read";
   if (last->outcome != Outcome::ok)
     return card.item(is_read ? phrase("Read timed out") : phrase("Write timed out"),

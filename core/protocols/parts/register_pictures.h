@@ -114,7 +114,8 @@ inline void add_client_row(const RunView& world, NodeId client, viz::Views& view
       row.note = views.text(is_read ? phrase("last read") : phrase("last write"));
     } else {
       row.add("?").status = viz::Status::warning;
-      row.note = views.text(phrase("timed out"));
+      row.note = views.text(last.completed_us == never_us ? phrase("Outcome unknown")
+                                                          : phrase("timed out"));
     }
     return;
   }

@@ -70,7 +70,9 @@ inline void add_client_card(const RunView& world, NodeId id, const Client& clien
   const std::ptrdiff_t count = std::clamp<std::ptrdiff_t>(orders_shown - std::ssize(client.waiting),
                                                           0, std::ssize(finished));
   for (const OperationRecord* order : std::span(finished).last(static_cast<std::size_t>(count))) {
-    if (order->outcome == Outcome::unknown)
+    if (order->completed_us == never_us)  // the client crashed while it waited
+      card.item(phrase("Outcome unknown"), viz::Status::warning);
+    else if (order->outcome == Outcome::unknown)
       card.item(phrase("#{} timed out", {order->result}), viz::Status::warning);
     else if (order != finished.back())
       continue;
