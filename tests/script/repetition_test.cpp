@@ -118,6 +118,14 @@ TEST_CASE("repetition: a long timer beside a fast loop does not lengthen every r
   CHECK(check::plan_faults(*run, activity, seconds(10)).calm_us < seconds(60));
 }
 
+TEST_CASE("repetition: a measurement that is stopped early still affords faults of some length") {
+  const std::unique_ptr<Session> run = design("every('1s', ping);");
+  for (int checks_left = 0; checks_left < 100; ++checks_left) {
+    int left = checks_left;
+    CHECK(check::measure_activity(*run, [&] { return left-- <= 0; }).affordable_us(1) > 0);
+  }
+}
+
 TEST_CASE("repetition: shrinking shortens a long run that is stuck") {
   const Setup own = design("every('1s', ping);" + long_ttl + "this.done = true;")->setup();
   fuzz::Finding finding{"done", PropertyKind::finally, own};

@@ -159,7 +159,8 @@ class ActivityMeter {
   }
 
   void note_rate(Time from_us, std::uint64_t from_step) {
-    if (run_->ending() != Ending::running) return;
+    // A stopped probe may not have reached its fault, so its rate could be negative.
+    if (is_stopped_ || run_->ending() != Ending::running) return;
     const auto steps = static_cast<Time>(run_->steps() - from_step) + 1;
     activity_.us_per_step = std::min(activity_.us_per_step, (run_->now_us() - from_us) / steps + 1);
   }

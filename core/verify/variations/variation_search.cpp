@@ -181,7 +181,8 @@ void VariationSearch::begin_next_case(const std::vector<std::string>& properties
       result.kind != Variation::Kind::start_time && result.kind != Variation::Kind::long_wait;
   const bool skips_prefix = !has_earlier_calls || before(setup).steps() > faulty_prefix_steps_max;
   search.start = fuzz::continued_with(skips_prefix ? before(setup) : *initial_, setup);
-  const auto should_stop = [&] { return control_.should_stop(); };
+  // A later turn continues this case, so the end of this turn's time must not cut the measurement.
+  const auto should_stop = [&] { return control_.is_cancelled(); };
   search.activity = own_.activity();
   if (setup.defaults != scenario_.setup.defaults) {
     search.activity = check::measure_activity(*search.start, should_stop);
