@@ -93,7 +93,9 @@ std::vector<NotableCase> mark_operations(const View<P>& world, viz::Views& views
     }
     const Time stuck_us = record.invoked_us + std::min(2 * params.retry_us, params.give_up_us);
     if (stuck_us <= world.now_us()) cases.push_back({stuck_us, 1, i});
-    if (record.outcome == Outcome::pending || !is_strict) continue;
+    // A request whose client has crashed never completes, and has not timed out.
+    if (record.outcome == Outcome::pending || record.completed_us == never_us || !is_strict)
+      continue;
     const Phrase sentence =
         phrase("{}'s request reached no quorum, so it timed out instead of risking a stale read.",
                {world.name(record.client)});
