@@ -362,7 +362,7 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Closing
        .tip = compact ? t("Start again") : "",
        .plain = true},
       "lesson_restart");
-  if (workspace.timeline->branches().size() > 1 && !exercise_)
+  if (workspace.undo_stack.can_undo() && !exercise_)
     add("guide.undo", {.icon = Icon::undo, .tip = t("Undo"), .plain = true}, "undo");
   if (!exercise_ || !compact) {
     constexpr double slowdown = 4;
