@@ -5,6 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import { is_for_deno, map_deno_imports } from './deno_imports.mjs';
 import { files_read, folders_above, InputError, is_file, read_source, relative_path, throw_build_error } from './input.mjs';
 import { from_runtime, generated, is_library, provide_platform, replace_modules, replace_prisma, runtime } from './modules.mjs';
+import { database_of } from './runtime/databases.js';
 
 /**
  * @typedef {object} Project
@@ -22,6 +23,8 @@ import { from_runtime, generated, is_library, provide_platform, replace_modules,
  * @property {string[]} own_files  those of the project itself
  * @property {Map<string, Set<string>>} packages  the files that import each skipped package
  * @property {Set<string>} clients  some of "prisma", "supabase", "redis" and "stripe"
+ * @property {string[]} databases  the unsupported database clients that the project's own files import
+ * @property {string[]} assumptions
  * @property {[number, string][]} package_lines  the line at which each package's code begins, or other code with no name
  * @property {string} largest  the package or file that contributes the most
  */
@@ -80,9 +83,11 @@ export async function bundle_project(tools, project) {
   for (const file of settings.filter(is_file)) files_read.add(file);
   /** @type {Set<string>} */
   const clients = new Set();
+  /** @type {string[]} */
+  const assumptions = [];
   const setup = (/** @type {any} */ build) => {
     provide_project(build, project);
-    if (replaced.length > 0) replace_modules(build, project, used);
+    if (replaced.length > 0) replace_modules(build, project, used, assumptions);
     if (routes.some(is_for_deno)) map_deno_imports(build, routes[0]);
     if (project.skipped) build.onResolve({ filter: project.skipped }, (/** @type {any} */ { path }) => ({ path, external: true }));
     replace_prisma(build, project, clients);
@@ -118,6 +123,8 @@ export async function bundle_project(tools, project) {
   }
   return {
     code: without_paths(code.text), map: JSON.parse(map.text), own_files: own.map(([name]) => resolve(root, name)), packages, clients, package_lines,
+    databases: own.flatMap(([, { imports }]) => imports.map((/** @type {any} */ one) => one.original ?? one.path)).filter(database_of),
+    assumptions: assumptions.sort(),
     largest: [...sizes].sort((a, b) => b[1] - a[1])[0][0],
   };
 }

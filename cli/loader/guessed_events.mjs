@@ -1,6 +1,6 @@
 // Guesses the Stripe events of a test, and their objects, from the text of the project's code.
 
-import { all_of, amount_names, compared_text, names_in, value_named } from './guessed_values.mjs';
+import { all_of, compared_text, names_in, value_named } from './guessed_values.mjs';
 import { literal } from './source_text.mjs';
 import { kind_of, purchase_events } from './stripe_model.mjs';
 
@@ -22,18 +22,27 @@ function event_lines(code, env) {
       ? `// "${type}",  // TODO: add this if a customer can try again after it` : `"${type}",`);
 }
 
+/** @type {Record<string, object>} */
+const second_purchases = {
+  'checkout.session.completed': { id: 'cs_2', payment_intent: 'pi_2' },
+  'payment_intent.succeeded': { id: 'pi_2', latest_charge: 'ch_2' },
+  'charge.succeeded': { id: 'ch_2', payment_intent: 'pi_2' },
+  'invoice.paid': { id: 'in_3', payment_intent: 'pi_3', charge: 'ch_3' },
+  'invoice.payment_succeeded': { id: 'in_3', payment_intent: 'pi_3', charge: 'ch_3' },
+};
+
 /**
- * Two purchases can race on one balance. The event is only suggested if it would slow the search, or
- * if the metadata names something that is paid once.
- * @type {(events: string[], keys: string[]) => string[]}
+ * Two purchases can race on one balance. A handler for one other event gets that event twice.
+ * @param {string[]} events
  */
-function with_second_purchase(events, keys) {
-  const first = events.indexOf('"checkout.session.completed",');
-  if (first < 0) return events;
-  const event = '{ type: "checkout.session.completed", object: { id: "cs_2", payment_intent: "pi_2" } },';
-  const is_likely = events.length === 1 && keys.some((name) => amount_names.test(name));
-  const line = is_likely ? `${event}  // a second purchase` : `// ${event}  // TODO: add this if a customer can buy twice`;
-  return [...events.slice(0, first + 1), line, ...events.slice(first + 1)];
+function with_second_purchase(events) {
+  const index_of = (/** @type {string} */ type) => events.findIndex((line) => line.startsWith(`"${type}",`));
+  const [only] = events.length === 1 ? all_of(events[0], event_type) : [];
+  const type = Object.keys(second_purchases).find((one) => index_of(one) >= 0) ?? only;
+  if (!type) return events;
+  const object = second_purchases[type] ?? (type === 'customer.subscription.updated' ? { status: 'active' } : { id: `${kind_of(type).replace('.', '_')}_2` });
+  const next = Math.max(index_of(type), 0) + 1;
+  return [...events.slice(0, next), `${literal({ type, object })},  // it can race with the first one`, ...events.slice(next)];
 }
 
 /**
@@ -44,7 +53,7 @@ function with_second_purchase(events, keys) {
 export function stripe_events(code, env, schema) {
   const keys = [...all_of(code, /\bmeta(?:data)?\d*(?:\??\.(\w+)|(?:\?\.)?\["(\w+)"\])/g), ...names_in(all_of(code, /\{([^{}]*)\} = [\w$?.(]*\bmetadata\b/g))];
   const metadata = Object.fromEntries(keys.map((name) => [name, compared_text(code, name) ?? value_named(schema, name)]));
-  const events = with_second_purchase(event_lines(code, env), keys);
+  const events = with_second_purchase(event_lines(code, env));
   const kinds = [...all_of(events.join(), event_type).map(kind_of), ...all_of(code, /\.(subscription|customer|product|invoice)s\.retrieve\(/g)];
   /** @type {Record<string, Record<string, unknown>>} */
   const objects = Object.fromEntries(keys.length > 0 ? kinds.map((kind) => [kind, { metadata }]) : []);

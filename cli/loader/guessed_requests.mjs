@@ -88,7 +88,12 @@ export function provider_events(code, env, schema) {
   const hash = `sha${/"sha-?(1|256|384|512)"/i.exec(code)?.[1] ?? 256}`;
   const is_standard = !header || /^(webhook|svix)-/.test(header);
   const headers = is_standard ? '' : `, headers: (body) => ({ "${header}": hmac("${hash}", ${literal(secret?.[1] ?? 'test')}, body) })`;
-  return [`{ body: ${literal({ ...body_of(code, schema), [type_field]: type, data })}${headers} },`];
+  const body = body_of(code, schema);
+  // The second event is about another object, so it can race with the first one.
+  return [1, 2].map((number) => {
+    const ids = { ...'id' in body && { id: `event_${number}` }, data: { ...typeof data === 'object' && data, id: String(Object(data).id ?? 'object_1').replace(/1$/, String(number)) } };
+    return `{ body: ${literal({ ...body, [type_field]: type, ...ids })}${headers} },`;
+  });
 }
 
 /** @type {(code: string, env: Record<string, string>, schema: Schema, entry: Entry) => object[]} */

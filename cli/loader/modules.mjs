@@ -6,6 +6,8 @@ import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { basename, dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { read_source } from './input.mjs';
+import { database_advice, database_of, unsupported_databases } from './runtime/databases.js';
 
 /** @typedef {import('./bundle.mjs').Project} Project */
 /** @typedef {import('./bundle.mjs').Bundle['clients']} Clients */
@@ -31,8 +33,7 @@ const library_names = /^(@noble\/|core-js\/|(decimal\.js|whatwg-fetch|path-brows
 
 /** @type {[string, RegExp][]} These packages need not be installed, because any call of theirs is refused. */
 const refused_packages = [
-  ['Drizzle', /^drizzle-orm(\/|$)/], ['Mongoose', /^mongoose$/], ['MongoDB', /^mongodb$/], ['Firestore', /^firebase(-admin)?\/firestore$/],
-  ['SQL text', /^(pg|postgres|mysql2?|better-sqlite3|knex|kysely|sequelize|typeorm|@(neondatabase\/serverless|vercel\/postgres|libsql\/client))(\/|$)/],
+  ...unsupported_databases,
   ['queues', /^(bull|bullmq|bee-queue|pg-boss|amqplib|kafkajs)$/], ['WebSocket', /^ws$/],
 ];
 
@@ -68,7 +69,7 @@ export function provide_platform(build, tools) {
   provide(/^abort-controller$/, () => exporting('{ AbortController, AbortSignal }'));
   provide(/^@hono\/node-server$/, () => exporting(from_runtime('served.js')));
   for (const [name, filter] of refused_packages)
-    provide(filter, (path) => exporting(`${from_runtime('host.js')}.unsupported_module(${JSON.stringify(`${name} (${path})`)}, undefined, true)`));
+    provide(filter, (path) => exporting(`${from_runtime('host.js')}.unsupported_module(${JSON.stringify(`${name} (${path})`)}, ${JSON.stringify(database_of(path) && database_advice)}, true)`));
   for (const [filter, type, method, name_of] of traced_methods) {
     build.onLoad({ filter }, (/** @type {any} */ { path }) =>
       ({ contents: `${readFileSync(path, 'utf8')}\n;globalThis.netsplitTraceCalls(${type}.prototype, "${method}", ${name_of});` }));
@@ -97,8 +98,8 @@ export function replace_prisma(build, { prisma_schema: schema }, clients) {
   });
 }
 
-/** @type {(build: any, project: Project, used: Set<string>) => void} */
-export function replace_modules(build, { replaced, test_file = '' }, used) {
+/** @type {(build: any, project: Project, used: Set<string>, assumptions: string[]) => void} */
+export function replace_modules(build, { replaced, test_file = '' }, used, assumptions) {
   const replacement = (/** @type {string} */ name) => {
     used.add(name);
     return `module.exports = ${from_runtime('replacements.js')}.replacement(${JSON.stringify(name)});`;
@@ -117,6 +118,8 @@ export function replace_modules(build, { replaced, test_file = '' }, used) {
   build.onLoad({ filter: /./, namespace: 'file' }, async (/** @type {any} */ { path }) => {
     await (resolving ??= resolve_all());
     const name = names_by_path.get(path);
+    const database = name && [...read_source(path).matchAll(/(?:from|require\()\s*["']([^"']+)/g)].map(([, one]) => database_of(one)).find(Boolean);
+    if (database) assumptions.push(`the data that ${name} keeps with ${database} is not tested, because the test replaces that module`);
     return name && { contents: replacement(name), resolveDir: runtime };
   });
 }

@@ -9,6 +9,7 @@ import { all_of, environment, names_in, prisma_rows, supabase_calls, supabase_ro
 import { InputError, is_file, project_root, read_source, relative_path } from './input.mjs';
 import { escaped } from './modules.mjs';
 import { read_prisma_schema } from './prisma_schema.mjs';
+import { database_advice, database_of } from './runtime/databases.js';
 import { block, entry_lines, filled, key, literal } from './source_text.mjs';
 import { supabase_schema } from './supabase_schema.mjs';
 
@@ -24,7 +25,7 @@ const known_exports = {
 };
 
 /** @type {(packages: Map<string, Set<string>>) => string[]} */
-const replacement_lines = (packages) => [...packages].filter(([name]) => service_packages.test(name)).map(([name, files]) => {
+const replacement_lines = (packages) => [...packages].filter(([name]) => service_packages.test(name) && !database_of(name)).map(([name, files]) => {
   const from = `\\s*from\\s*["'](?:npm:|https://esm.sh/)?${escaped(name)}(?:@[^"']*)?["']`;
   const code = [...files].map(read_source).join('\n');
   const names = names_in(all_of(code, new RegExp(`import[^"';]*\\{([^}]*)\\}${from}`, 'g')).map((list) => list.replace(/\btype \w+/g, '')));
@@ -56,6 +57,9 @@ export async function new_test_file(tools, file, route) {
   const has_prisma = bundle.clients.has('prisma');
   const schema = has_prisma ? prisma_schema : bundle.clients.has('supabase') ? await supabase_schema(tools, route) : null;
   const code = call_sites(bundle, '', root, schema).own_code;
+  const [unsupported] = [...bundle.databases, ...bundle.packages.has('firebase-admin') ? all_of(code, /\.(firestore|database)\(/g).map((name) => `firebase-admin/${name}`) : []];
+  if (unsupported && !schema)
+    throw new InputError(`--for: ${route} uses ${database_of(unsupported)} (${unsupported}), which Netsplit does not support; ${database_advice}`);
   const entry = entry_of(route);
   const env = environment(code);
   const is_from_stripe = /stripe-signature|constructEvent/i.test(code);

@@ -4,9 +4,11 @@ import { dirname, resolve } from 'node:path';
 import { bundle_project } from './bundle.mjs';
 import { call_sites } from './call_sites.mjs';
 import { is_for_deno } from './deno_imports.mjs';
+import { event_order } from './event_order.mjs';
 import { database_options } from './initial_rows.mjs';
 import { InputError, project_root, relative_path } from './input.mjs';
 import { read_prisma_schema } from './prisma_schema.mjs';
+import { masked_script, secrets_in } from './runtime/secrets.js';
 import { stripe_history } from './stripe_model.mjs';
 import { supabase_schema } from './supabase_schema.mjs';
 import { check_options, options_in, targets_of } from './test_options.mjs';
@@ -59,13 +61,24 @@ export async function project_script(tools, file, design) {
   const schema = clients.has('prisma') ? prisma_schema : clients.has('supabase') ? await supabase_schema(tools, routes[0], schema_path, options) : null;
   const { text, table, database_calls, own_code } = call_sites(bundle, `${with_title(design, relative_path(root, routes[0]))}\n//# sources:`, root, schema);
   const reads_ttl = /\.p?ttl\(/i.test(own_code);
+  const order = event_order(options.events ?? [], stripe.events, /\bcreated\b/.test(own_code));
+  const has_stripe = is_from_stripe || clients.has('stripe') || own_code.includes('api.stripe.com');
+  const has_hosts = Object.keys(options.responses ?? {}).some((route) => route.includes('://'));
+  const secrets = secrets_in(text, options.env ?? {});
   const project = {
-    targets: targets.map(({ callee, label, repeats }, i) => ({ callee, label, repeats, created: stripe.events[i]?.created })),
+    targets: targets.map(({ callee, label, repeats }, i) => ({ callee, label, repeats, created: stripe.events[i]?.created, ...order[i] })),
     is_from_stripe,
-    stripe: is_from_stripe || clients.has('stripe') || own_code.includes('api.stripe.com') ? stripe.summaries : null,
+    stripe: has_stripe ? stripe.summaries : null,
     database: schema && in_file(file, () => database_options(schema, options.rows ?? {})),
     redis: clients.has('redis') ? { entries: options.redis ?? {}, readsTtl: reads_ttl } : null,
-    has_services: replaced.length > 0 || Object.keys(options.responses ?? {}).some((route) => route.includes('://')),
+    has_services: replaced.length > 0 || has_hosts,
+    has_http_calls: has_stripe || has_hosts,
+    store: [...['prisma', 'supabase', 'redis'].filter((name) => clients.has(name)), 'process'][0],
+    // Prisma changes such a column with every write, even with one that changes nothing else.
+    updateTimes: Object.values(schema?.models ?? {}).flatMap(({ name, fields }) =>
+      Object.keys(fields).filter((column) => fields[column].is_updated_at).map((column) => `${name}.${column}`)),
+    assumptions: bundle.assumptions,
+    has_masks: secrets.length > 0,
     calls: database_calls,
   };
   const data = {
@@ -73,5 +86,5 @@ export async function project_script(tools, file, design) {
     uses_redis: clients.has('redis'), uses_supabase: clients.has('supabase'), uses_deno: routes.some(is_for_deno),
   };
   const code = `const netsplitData = JSON.parse(${json_line(JSON.stringify(data))}); ${bundle.code}\nObject.assign(globalThis, ${JSON.stringify({ netsplitSites: table, netsplitPackages: bundle.package_lines })});\nnetsplitProcess;`;
-  return `${text}\n//# project: ${json_line(project)}\n//# process: ${json_line(code)}\n`;
+  return masked_script(`${text}\n//# project: ${json_line(project)}\n//# process: ${json_line(code)}\n`, secrets);
 }

@@ -76,11 +76,16 @@ const changes_by_type = (amount) => ({
   'charge.refunded': { refunded: true, amount_refunded: amount },
 });
 
-// One purchase causes these events, often within one second.
+// One purchase causes these events, one soon after the other.
 export const purchase_events = [
   'customer.created', 'charge.succeeded', 'payment_intent.succeeded', 'checkout.session.completed', 'customer.subscription.created',
   'invoice.paid', 'invoice.payment_succeeded',
 ];
+
+// The fields that lead to another object of the same purchase, with that object's kind.
+export const links = {
+  subscription: 'subscription', payment_intent: 'payment_intent', charge: 'charge', latest_charge: 'charge', invoice: 'invoice',
+};
 
 /** @param {string} type */
 export const kind_of = (type) => type.replace(/\.\w+$/, '').replace(/^(customer|charge)\./, '');
@@ -109,7 +114,7 @@ function state_of(changes) {
 }
 
 /**
- * @param {any[]} given_events  types, or { type, object, sameSecond }
+ * @param {any[]} given_events  types, or { type, object, sameSecond, about }
  * @param {Record<string, StripeObject>} [initial]  the fields of each kind of object
  */
 export function stripe_history(given_events, initial = {}) {
@@ -118,7 +123,7 @@ export function stripe_history(given_events, initial = {}) {
   const first_id = (/** @type {string} */ kind) => object_of(kind, initial[kind] ?? {}).id;
   const listed = given_events.map((given) => typeof given === 'string' ? { type: given } : given ?? {});
   for (const event of listed) {
-    check_keys('an event', event, ['type', 'object', 'sameSecond']);
+    check_keys('an event', event, ['type', 'object', 'sameSecond', 'about']);
     if (!/^\w+(\.\w+)+$/.test(event.type)) throw new InputError(`${JSON.stringify(event.type)} is not the type of an event, such as "invoice.paid"`);
   }
   check_keys('objects', initial, [...new Set([...Object.keys(templates), ...listed.map(({ type }) => kind_of(type))])]);
@@ -131,8 +136,10 @@ export function stripe_history(given_events, initial = {}) {
     const { id = first_id(kind), ...fields } = { ...changes_by_type(object.amount ?? initial[kind]?.amount ?? 1000)[type], ...object };
     const before = state_of(changes)[id] ?? {};
     changes.set(id, [kind, { ...changes.get(id)?.[1] ?? initial[kind], ...fields }]);
+    for (const [name, linked_kind] of Object.entries(links))
+      if (typeof fields[name] === 'string' && !changes.has(fields[name])) changes.set(fields[name], [linked_kind, { ...initial[linked_kind], ...kind in links && { [kind]: id } }]);
     states.push(state_of(changes));
-    if (!(sameSecond ?? [type, listed[i - 1]?.type].every((one) => purchase_events.includes(one)))) created += 60;
+    created += sameSecond ?? [type, listed[i - 1]?.type].every((one) => purchase_events.includes(one)) ? 1 : 60;
     const { line_items, ...sent } = states[i][id];  // only an expansion includes the line items
     const previous = Object.entries(before).filter(([name, value]) => value !== line_items && JSON.stringify(value) !== JSON.stringify(states[i][id][name]));
     const data = { object: sent, ...type.endsWith('.updated') && { previous_attributes: Object.fromEntries(previous) } };

@@ -21,8 +21,8 @@ const events_max = 12;
 const requests_max = 4;  // a reference run is made for each of their orders
 const target_options = ['route', 'export', 'method', 'path'];
 const common_options = [
-  ...target_options, 'env', 'rows', 'unique', 'procedures', 'redis', 'objects', 'responses', 'replace', 'setup', 'ignore', 'strict', 'process',
-  'irregularities', 'schema', 'assumePostgres', 'plainFormats', 'isolation', 'faultModel', 'longestFault',
+  ...target_options, 'env', 'rows', 'unique', 'procedures', 'redis', 'objects', 'responses', 'replace', 'setup', 'ignore', 'mayRepeat',
+  'failures', 'process', 'irregularities', 'schema', 'assumePostgres', 'plainFormats', 'isolation', 'faultModel', 'longestFault',
 ];
 
 /** @type {(condition: unknown, message: string) => void} */
@@ -59,7 +59,7 @@ function check_events({ events, env = {} }) {
   require(Array.isArray(events) && events.length > 0 && events.length <= events_max, `events must list 1 to ${events_max} events, such as ["checkout.session.completed"]`);
   const with_body = events.filter((/** @type {any} */ event) => event?.body !== undefined);
   require(with_body.length === 0 || with_body.length === events.length, 'either all events are from Stripe, or all have a body');
-  for (const event of with_body) check_keys('an event with a body', event, ['body', 'headers']);
+  for (const event of with_body) check_keys('an event with a body', event, ['body', 'headers', 'about']);
   require(with_body.length > 0 || Object.values(env).some((value) => value.startsWith('whsec_')),
     'env has no signing secret: give the variable that the handler passes to constructEvent a value such as "whsec_test"');
 }
@@ -77,14 +77,15 @@ function check_requests({ requests }) {
 
 /** @param {Options} options */
 export function check_options({ kind, ...options }) {
+  require(options.strict === undefined, 'the option strict no longer exists, because every difference fails: remove it');
   check_keys(`${kind}()`, options, [kind === 'webhook' ? 'events' : 'requests', ...common_options]);
-  const { env = {}, ignore = [], strict = [], unique = {}, redis = {}, responses = {}, irregularities = 1, process = 'fresh' } = options;
+  const { env = {}, ignore = [], mayRepeat = [], failures = [], unique = {}, redis = {}, responses = {}, irregularities = 1, process = 'fresh' } = options;
   for (const name of ['env', 'rows', 'unique', 'procedures', 'redis', 'objects', 'responses', 'replace'])
     require(options[name] === undefined || is_record(options[name]), `${name} must be an object`);
   require(Object.values({ ...env, ...redis }).every((value) => typeof value === 'string'), 'each value in env and in redis must be a string');
   (kind === 'webhook' ? check_events : check_requests)(options);
-  require([ignore, strict].every((list) => Array.isArray(list) && list.every((name) => typeof name === 'string')),
-    'ignore and strict must be lists of names, such as ["AuditLog", "User.syncedAt"]');
+  require([ignore, mayRepeat, failures].every((list) => Array.isArray(list) && list.every((name) => typeof name === 'string' && name !== '')),
+    'ignore, mayRepeat and failures must be lists of strings that are not empty, as in ignore: ["AuditLog", "User.syncedAt"]');
   require(Object.values(unique).every(Array.isArray), 'unique must list the keys of each table, such as { orders: ["number", ["user_id", "day"]] }');
   for (const route of Object.keys(responses))
     require(/^[A-Z]+ (\/v1\/|https?:\/\/)[^?]*$/.test(route), `responses has "${route}": expected a method and an address without a query, such as "POST https://api.example.com/orders"`);

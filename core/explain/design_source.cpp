@@ -120,6 +120,12 @@ TokenIndex DesignSource::outermost_bracket(TokenIndex token) const {
 
 std::int64_t DesignSource::catching_line(std::size_t offset) const {
   const TokenIndex open = token_at(offset);
+  // A query of supabase-js returns its error, and throws it only if the code asks for that.
+  bool returns_error = has_project(text_) && tokens_.is(open - 1, {"from", "rpc"});
+  for (TokenIndex end = tokens_.partner(open); returns_error && tokens_.is(end + 1, {"."});
+       end = std::max(tokens_.partner(end + 3), end + 2))
+    returns_error = !tokens_.is(end + 2, {"throwOnError"});
+  if (returns_error) return 0;
   TokenIndex before = open;
   while (before >= 0 && !tokens_.is(before, {"await", ";", "try"})) --before;
   for (TokenIndex i = open; i >= 0; i = tokens_.parent(i)) {

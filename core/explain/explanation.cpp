@@ -226,6 +226,7 @@ Explanation explain_run(const Session& run, const Trace& trace, const PropertySt
   if (violated == nullptr) return explanation;
   explanation.why =
       violated->witness.why.empty() ? supplied(violated->sentence) : violated->witness.why_phrase();
+  explanation.advice = violated->witness.advice;
   explanation.headline = explanation.why;
   if (explanation.why.empty())
     explanation.headline = phrase("{} is violated", {supplied(violated->name)});

@@ -91,6 +91,7 @@ struct Explanation {
   std::vector<ExplainedStep> steps;
   std::string property;  // the violated one; empty if there is none
   Phrase why;
+  Advice advice;
   Phrase headline;               // what went wrong, or that nothing did
   Phrase faults;                 // "It takes one fault: the response to line 14 is lost."
   std::vector<int> fault_lines;  // that the faults strike or follow, and the violating call's

@@ -4,6 +4,7 @@
 
 #include "core/explain/call_selection.h"
 #include "core/run/event_text.h"
+#include "core/run/script_bundle.h"
 
 namespace netsplit::explain {
 namespace {
@@ -73,6 +74,18 @@ Phrase fault_sentence(std::size_t count, const Phrase& list, bool are_needed) {
                     : phrase("The run has {} faults: {}.", {count_phrase(count), list});
 }
 
+// A project's test lets a service choose such a response, so it is no injected fault.
+Phrase server_error_sentence(const CallGraph& graph) {
+  for (const Exchange& call : graph.exchanges) {
+    for (const char* status : {"429 Too Many Requests", "500 Internal Server Error"}) {
+      if (call.response.kind == NarratedMessage::Kind::failure &&
+          call.response.text.find(status) != std::string::npos)
+        return phrase("A service responds with {}.", {status});
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 void describe_faults(const InspectedRun& run, const CallGraph* graph,
@@ -98,6 +111,10 @@ void describe_faults(const InspectedRun& run, const CallGraph* graph,
   const bool are_needed = counterfactuals != nullptr && !is_manual &&
                           (count == 0 || counterfactuals->needs_all_faults(count));
   explanation.faults = fault_sentence(count, joined(named, "; "), are_needed);
+  if (graph != nullptr && has_project(run.session.setup().code)) {
+    const Phrase error = server_error_sentence(*graph);
+    if (!error.empty()) explanation.faults = count == 0 ? error : explanation.faults + " " + error;
+  }
   if (is_manual) explanation.faults += " " + phrase("Its messages and timers may take any time.");
 }
 

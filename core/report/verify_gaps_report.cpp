@@ -141,8 +141,16 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
 std::vector<CoverageLine> remark_lines(const VerifyReport& report) {
   std::vector<CoverageLine> lines;
   if (report.outcome() == VerifyOutcome::not_tested) return lines;
+  const bool has_shared_process = std::ranges::any_of(report.variations, [](const auto& one) {
+    return one.kind == Variation::Kind::simplification &&
+           one.consequence == Variation::Consequence::violation &&
+           one.status == TriedVariation::Status::passed;
+  });
   const std::pair<Remark, Phrase> processes[] = {
-      {Remark::fresh_process, phrase("a fresh heap for each request")},
+      {Remark::fresh_process,
+       has_shared_process
+           ? phrase("a fresh heap for each request, and samples with a shared process")
+           : phrase("a fresh heap for each request")},
       {Remark::long_lived_process, phrase("one long-lived process")}};
   for (const auto& [kind, process] : processes) {
     const Phrase count = remarks_phrase(report, kind, ", ");
@@ -154,11 +162,6 @@ std::vector<CoverageLine> remark_lines(const VerifyReport& report) {
   }
   if (const Phrase texts = remarks_phrase(report, Remark::assumption, "; "); !texts.empty())
     lines.push_back({phrase("Assumed"), texts});
-  if (const Phrase places = remarks_phrase(report, Remark::minor_difference, ", "); !places.empty())
-    lines.push_back(
-        {phrase("Minor"),
-         phrase("{}; list a name under strict to make it fail, or under ignore to hide it",
-                {places})});
   return lines;
 }
 

@@ -14,7 +14,7 @@ bool is_implicit_rollback(const TriedCall& call);
 
 // There are no gaps to report if the design has already failed.
 std::vector<Gap> gaps_of(const VerifyReport& report);
-// What kind of process ran a project's code, and the minor differences that asIfOnce() has seen.
+// What kind of process ran a project's code, and what Netsplit has assumed about the project.
 std::vector<CoverageLine> remark_lines(const VerifyReport& report);
 // Adds every call with all its outcomes, and the gaps.
 void add_gaps(Json& json, const VerifyReport& report);

@@ -6,6 +6,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/explain/design_source.h"
 #include "core/report/check_text.h"
 #include "core/report/disk_fault_caveat.h"
 #include "core/report/explanation_text.h"
@@ -208,12 +209,23 @@ std::string title_of(const VerifiedProperty& property) {
   return property.is_error_check() ? "the check for errors in the code" : property.name;
 }
 
+std::vector<std::string> advice_lines(const Advice& advice) {
+  std::vector<std::string> lines;
+  if (!advice.fix.empty()) lines.push_back("Fix: " + explain::printable(advice.fix));
+  if (!advice.accept.empty())
+    lines.push_back("If this is acceptable, write: " + explain::printable(advice.accept));
+  return lines;
+}
+
 std::string violation_head(const char* mark, const VerifiedProperty& property,
                            const Phrase& verdict) {
   const std::string why = property.counterexample->explanation.why.english();
   if (property.is_error_check()) return mark + ("The code throws an error\n    Why: " + why + "\n");
-  return mark +
-         property_lines(property.name, property.kind, verdict.english(), property.sentence, why);
+  std::string text = mark + property_lines(property.name, property.kind, verdict.english(),
+                                           property.sentence, why);
+  for (const std::string& line : advice_lines(property.counterexample->explanation.advice))
+    text += "    " + line + "\n";
+  return text;
 }
 
 std::string steps_and_link_text(const VerifiedProperty& property, const Phrase& advice = {}) {
@@ -327,6 +339,9 @@ Json verified_json(const VerifiedProperty& property) {
   }
   const Counterexample& counterexample = *property.counterexample;
   json["why"] = counterexample.explanation.why.english();
+  const Advice& advice = counterexample.explanation.advice;
+  if (!advice.fix.empty()) json["fix"] = advice.fix;
+  if (!advice.accept.empty()) json["accept"] = advice.accept;
   json["found_by"] = enumerator_name_of(counterexample.source);
   json["injected"] = fault_names(counterexample.injected);
   json["steps"] = english_list(timed_sentences(counterexample.explanation));
@@ -544,6 +559,8 @@ std::string verify_markdown(const Scenario& scenario, const VerifyReport& report
       if (!found->workload.empty()) text += "\n" + escaped(found->workload) + "\n";
       text += "\n" + markdown_text(found->explanation, {}, found->found.link);
     }
+    for (const std::string& line : advice_lines(found->explanation.advice))
+      text += "\n" + markdown_escaped(line) + "\n";
   }
   for (const TriedVariation* one : failed_variations(report, Consequence::workload)) {
     const Counterexample& found = *one->violated->counterexample;

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/fields.h"
 #include "core/base/ids.h"
 #include "core/base/phrase.h"
 #include "core/base/time.h"
@@ -32,6 +33,13 @@ struct ScriptError {
 };
 
 // One look of a property at the world. `why` names nodes, fields and values in one sentence.
+// What to do about a violation. Only the built-in comparison with reference runs says so.
+struct Advice {
+  std::string fix;
+  std::string accept;  // the code that would accept the violation instead
+  FIELDS(fix, accept)
+};
+
 struct Verdict {
   bool holds = true;
   std::string why;
@@ -42,6 +50,7 @@ struct Verdict {
   std::shared_ptr<const Phrase> why_source =
       nullptr;  // the Phrase that `why` was made from, if any
   ScriptError error = {};
+  Advice advice = {};
 
   // `why` in the form that the window translates. If `why` was given as a string or was changed
   // afterwards, the result is supplied(why).

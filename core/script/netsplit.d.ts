@@ -722,9 +722,9 @@ declare module "netsplit/parts" {
   export function exactlyOnce(lists: { actual: Selector<Iterable<unknown>>; required: Selector<Iterable<unknown>> }, options?: HelperOptions | Sentence): Property;
   /**
    * For `eventually`: the rows, effects and results equal those of a run that makes the same calls one at a time, without faults.
-   * `ignore` lists places that may differ, such as "db.audit" or "db.orders.attempts", and `strict` those that must not count as minor.
+   * `ignore` lists places that may differ, such as "db.audit" or "db.orders.attempts", and `mayRepeat` effects such as "email.send()" that may repeat but must not be lost.
    */
-  export function asIfOnce(options?: { ignore?: string[]; strict?: string[] }): Property;
+  export function asIfOnce(options?: { ignore?: string[]; mayRepeat?: string[] }): Property;
   /** For `eventually`: the two values are equal. */
   export function agree(one: Selector<unknown>, other: Selector<unknown>, options?: HelperOptions | Sentence): Property;
 }

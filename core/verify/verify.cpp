@@ -304,10 +304,13 @@ class Verifier {
     findings_.set_limits(control_);
     variations_->begin_finishing();
     if (is_wanted() && variation_plans_ < 2) variations_->plan(exercised(coverage()));
-    while (is_wanted()) {
+    for (bool has_all_assumptions = false; is_wanted();) {
       if (has_single_faults() && !report_.single_faults.is_truncated &&
           report_.lacks_single_faults()) {
         take_single_fault_turn();
+      } else if (!std::exchange(has_all_assumptions, true)) {
+        // The runs since the last plan may have relied on further assumptions.
+        variations_->add_assumptions(exercised(coverage()));
       } else if (variations_->has_work()) {
         charge(varying_, variations_->advance() * step_work());
       } else {
@@ -595,11 +598,16 @@ class Verifier {
       if (!property.obstacle.empty()) continue;
       if (has_handler_error()) {
         property.obstacle = phrase("a handler fails; fix that error first");
+      } else if (coverage.remarks.contains({Remark::masked_cause, property.name}) &&
+                 !property.counterexample) {
+        property.obstacle = phrase("a difference with another cause may hide it; fix that first");
       } else if (report_.random.runs > 0) {
         property.obstacle = why_vacuous(exercised, property.place);
       }
     }
     report_.remarks = coverage.remarks;
+    std::erase_if(report_.remarks,
+                  [](const auto& one) { return one.first == Remark::masked_cause; });
     for (const auto& remark : variations_->coverage().remarks) {
       if (remark.first == Remark::reused_key) report_.remarks.insert(remark);
     }

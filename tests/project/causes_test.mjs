@@ -6,7 +6,7 @@ import { netsplit, write_test } from './harness.mjs';
 const subscription_events = 'events: [{ type: "customer.subscription.updated", object: { status: "past_due" } }, "customer.subscription.deleted"],';
 const causes = {
   duplicates: ['handles_duplicates', 'User.credits is 10, but would be 5', 'handles_concurrency'],
-  reordering: ['handles_reordering', 'User.status is "past_due", but would be "canceled"', '(handles_concurrency|recovers_on_retry)', subscription_events],
+  reordering: ['handles_reordering', 'User.status is "past_due", but would be "canceled"', 'handles_reordering', subscription_events],
   concurrency: ['handles_concurrency', 'User.credits is 10, but would be 5', 'handles_concurrency'],
   failures: ['reports_failures', 'User.plan is "FREE", but would be "PRO"', 'reports_failures'],
   retries: ['recovers_on_retry', 'User.credits is 0, but would be 5', 'recovers_on_retry'],
@@ -22,6 +22,7 @@ for (const [cause, [property, why, property_of_wrong_fix, events = '']] of Objec
     assert.match(report, /app\/api\/causes\/route\.ts:\d+: (prisma|db|tx)\.\w+\.\w+\(\{/);
   });
   test(`${cause}: the wrong fix fails`, () => assert.match(verify(1, 'wrong'), new RegExp(`✗ ${property_of_wrong_fix} `)));
+  if (events) continue;  // its proof takes long, and fixes_test.mjs verifies the same fix
   test(`${cause}: the right fix is proved`, () => {
     const report = verify(0, 'right');
     assert.match(report, /^Done: proved for every run with up to \d faults?[^]*a fresh heap for each request/);

@@ -41,9 +41,10 @@ test('fetch and axios get the stated responses', () => {
 
 test('a job that calls another service repeats that effect, unless it sends an idempotency key', () => {
   const verify = (status, headers) => netsplit(status, ['verify', '--runs', '40', write_endpoint(`export async function ship(order) {
-    await fetch("https://courier.example/v1/parcels", { method: "POST", headers: ${headers}, body: JSON.stringify({ order }) });
+    const { ok } = await fetch("https://courier.example/v1/parcels", { method: "POST", headers: ${headers}, body: JSON.stringify({ order }) });
+    if (!ok) throw new Error("try again");
   }`, `export: "ship", requests: [{ arguments: [5], repeats: true }], irregularities: 0, faultModel: { loss: { maxCount: 1 } }, ${responses}`)]);
-  assert.match(verify(1, '{}'), /Why: POST courier\.example\/v1\/parcels\(\) has .*\n.*one fault/);
+  assert.match(verify(1, '{}'), /Why: POST courier\.example\/v1\/parcels\(\) has /);
   verify(1, '{ "Idempotency-Key": crypto.randomUUID() }');
   assert.match(verify(0, '{ "Idempotency-Key": String(order) }'), /^Done: proved/);
 });
@@ -56,7 +57,7 @@ test('a retry must send the random value that the first attempt has stored', () 
       const body = ${sent};
       return fetch("https://courier.example/v1/keys", { method: "POST", headers: { "Idempotency-Key": "1" }, body });
     }`, `rows: { User: [{}] }, requests: [{ repeats: true }], irregularities: 0, faultModel: { loss: { maxCount: 1 } }, ${responses}`)]);
-  assert.match(verify(1, 'key'), /Why: POST courier\.example\/v1\/keys\(\) has/);
+  assert.match(verify(1, 'key'), /Why: POST courier\.example\/v1\/keys\(\)\.call is /);
   verify(0, '(await prisma.user.findFirst()).stripeCustomerId');
 });
 
@@ -68,7 +69,7 @@ test('new --for signs the events of another provider', () => {
       res.sendStatus(200);
     });`);
   netsplit(0, ['new', 'hook.netsplit.ts', '--for', 'hook.js']);
-  assert.match(netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '30']), /✗ handles_duplicates[^]*provider: POST\(event 1.*duplicate/);
+  assert.match(netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '30']), /✗ handles_duplicates[^]*provider: POST\(event \d.*duplicate/);
 });
 
 test('SQL text, Drizzle, Mongoose, Lua and queues are refused by name', () => {

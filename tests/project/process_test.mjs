@@ -72,13 +72,13 @@ test('a set in memory stops duplicates only in a long-lived process that never f
 test('generated ids and times may differ, but a period that is extended twice may not', () => {
   const verify = (status, until) => netsplit(status, ['verify', '--runs', '150', write_handler(`await prisma.$transaction(async (tx) => {
     await tx.user.update({ where: { id: "user_1" }, data: { status: "order-" + Date.now().toString(36) } });
-    await tx.auditLog.create({ data: { message: "paid" } });
     const old = await tx.payment.findFirst();
-    await tx.payment.deleteMany();
-    await tx.payment.create({ data: { sessionId: crypto.randomUUID(), amount: 1.5, userId: "user_1", createdAt: new Date(${until} + 600e3) } });
+    const createdAt = new Date(${until} + 600e3);
+    if (old) await tx.payment.updateMany({ data: { createdAt } });
+    else await tx.payment.create({ data: { sessionId: crypto.randomUUID(), amount: 1.5, userId: "user_1", createdAt } });
   });`)]);
-  assert.match(verify(0, 'Date.now()'), /Minor +AuditLog repeated;/);
-  assert.match(verify(1, '(old?.createdAt.getTime() ?? Date.now())'), /Payment\.createdAt is "2026-01-01T00:21/);
+  verify(0, 'Date.now()');
+  assert.match(verify(1, '(old?.createdAt.getTime() ?? Date.now())'), /Payment\.createdAt is "2026-01-01T00:2/);
 });
 
 test("a replacement's calls are effects, which an idempotency key or the option ignore can excuse", () => {
@@ -88,21 +88,6 @@ test("a replacement's calls are effects, which an idempotency key or the option 
   assert.match(verify(1, ''), /courier\.Courier\.ship\(\) has \{call="order_1",\{\}\}, which it would not have/);
   verify(0, 'idempotencyKey: "order_1"');
   verify(0, '', 'ignore: ["courier"],');
-});
-
-test('a repeated email is minor unless the test is strict about it, but a name that only resembles one is not', () => {
-  const verify = (status, name, options = '') => netsplit(status, ['verify', '--runs', '30', write_handler(`await ${name}("user_1");`, {
-    top: `import { ${name} } from "voicemail";`, options: `replace: { voicemail: stub() }, ${options}`,
-  })]);
-  assert.match(verify(0, 'sendWelcomeEmail'), /Minor +voicemail\.sendWelcomeEmail\(\) repeated/);
-  verify(1, 'sendWelcomeEmail', 'strict: ["voicemail"],');
-  verify(1, 'findOrCreateSmsCredits');
-});
-
-test("Stripe's objects keep the metadata that the handler writes", () => {
-  const file = write_handler(`await stripe.subscriptions.update("sub_1", { metadata: { done: "1" } });
-    console.log((await stripe.subscriptions.retrieve("sub_1")).metadata.done);`, { options: 'irregularities: 0, responses: { "POST /v1/subscriptions/sub_1": {} },' });
-  assert.deepEqual(printed(file), ['1']);
 });
 
 test('what is unsupported is refused with its name, its line and a remedy, even if the error is caught', () => {

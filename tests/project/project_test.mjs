@@ -21,6 +21,7 @@ test('new --for writes a test that finds the bugs, leaks nothing, and keeps a re
   netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100', '--property', 'handles_concurrency', '--out', 'test.json', '--regression']);
   netsplit(1, ['run', 'test.json']);
   write(route, read('app/api/webhooks/fixed/route.ts'));
+  write('hook.netsplit.ts', read('hook.netsplit.ts').replace('  replace:', '  ignore: ["resend"],\n  replace:'));
   netsplit(0, ['run', 'test.json']);
 });
 

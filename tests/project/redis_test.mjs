@@ -40,7 +40,8 @@ test('random programs have the same results', { skip: !program }, async () => {
   }
 });
 
-const charge = (headers = '{}') => `(await fetch("https://bank.example/charges", { method: "POST", headers: ${headers}, body: "50" })).text()`;
+const charge = (headers = '{}') => `fetch("https://bank.example/charges", { method: "POST", headers: ${headers}, body: "50" })
+  .then((response) => response.ok ? response.text() : Promise.reject(new Error("try again")))`;
 const options = 'export: "pay", requests: [{ arguments: [{ key: "k1" }], repeats: true }], responses: { "POST https://bank.example/charges": "paid" },';
 
 test("the essay's snippet charges twice because both requests miss the key, and the essay's fix is proved", () => {
@@ -52,7 +53,7 @@ test("the essay's snippet charges twice because both requests miss the key, and 
       await redis.setex(key, 86400, paid);
       return paid;
     }`, options)]);
-  assert.match(verify(1), /✗ handles_concurrency.*\n +Why: POST bank\.example\/charges\(\) has .*\n +No fault[^]*(route\.ts:3: redis\.get\("k1"\) → null[^]*){2}route\.ts:5: fetch/);
+  assert.match(verify(1), /✗ handles_concurrency.*\n +Why: POST bank\.example\/charges\(\) has .*\n.*\n.*\n +No fault[^]*(route\.ts:3: redis\.get\("k1"\) → null[^]*){2}route\.ts:5: fetch/);
   assert.match(verify(0, '{ "Idempotency-Key": key }'), /^Done: proved/);
 });
 
@@ -66,16 +67,27 @@ test('a lasting counter and a refusal with the status 200 are compared too, also
     '[{ arguments: ["ada"] }, { arguments: ["bob"] }]'), /^Broken: handles_concurrency is violated[^]*succeeded is true, but would be false/);
 });
 
-test('a counter is no longer compared once its expiry is shortened, or once it is deleted and replaced', () => {
-  const verify = (status, commands) => netsplit(status, ['verify', '--runs', '20', write_endpoint(`import { Redis } from "@upstash/redis";
-    const [redis, month] = [new Redis({ url: "https://test.upstash.io", token: "test" }), 30 * 86400];
-    export async function act(user) {
-      const [count] = await redis.multi().incr("calls").expire("calls", 60).exec();
-      await redis.multi().incr(user).expire(user, month)${commands}.exec();
-    }`, 'export: "act", requests: [{ arguments: ["ada"], repeats: true }], faultModel: {},')]);
-  verify(0, '.expire(user, 60)');
-  verify(0, '.del(user).set(user, count, { ex: month })');
-  verify(1, '.set(user, count, { ex: month })');
+test('no lifetime excuses a key, except that of a lock which a crash has left to expire', () => {
+  const verify = (status, body, more) => netsplit(status, ['verify', '--runs', '60', write_endpoint(`import { Redis } from "@upstash/redis";
+    const redis = new Redis({ url: "https://test.upstash.io", token: "test", retry: false });
+    export async function act(user) { ${body} }`, `export: "act", requests: [{ arguments: ["u1"], repeats: true }], ${more}`)]);
+  const count = 'await redis.multi().incr("calls:" + user).expire("calls:" + user, 60).set(user, "on").exec();';
+  assert.match(verify(1, count, 'faultModel: {},'), /redis\["calls:u1"\]\.value is "2"[^]*write: ignore: \["redis\.calls:\*"\]/);
+  verify(0, count, 'faultModel: {}, ignore: ["redis.calls:*"],');
+  const locked = (expiry) => `if (!await redis.set("lock", "1", { nx: true, ${expiry} })) throw new Error("busy");
+    await redis.set(user, "on"); await redis.del("lock");`;
+  verify(0, locked('ex: 10'), 'irregularities: 0,');
+  assert.match(verify(1, locked(''), 'irregularities: 0,'), /Why: redis has \{expires=false, id=lock/);
+});
+
+test('ioredis sends a transaction again if its replies are lost', () => {
+  assert.match(netsplit(1, ['verify', '--runs', '60', write_endpoint(`import Redis from "ioredis"; const redis = new Redis();
+    export async function POST() { await redis.multi().incr("used").expire("used", 60).exec(); return new Response(); }`)]), /is "2", but would be "1"/);
+});
+
+test('a key may expire between two requests of a reference run', () => {
+  netsplit(0, ['verify', '--runs', '300', write_endpoint(`import Redis from "ioredis"; const redis = new Redis();
+    export async function POST() { await redis.set("seen", "1", "EX", 1); return new Response(); }`, 'requests: [{ repeats: true }, {}],')]);
 });
 
 // https://github.com/aws-powertools/powertools-lambda-typescript/issues/5678
@@ -87,6 +99,6 @@ test('Powertools 2.35.0 runs a function twice if its record has no deadline', ()
     ${setup}
     export const pay = makeIdempotent(async () => ${charge()}, { persistenceStore: new CachePersistenceLayer({ client }), config });`,
   `${options} faultModel: {},`)]);
-  assert.match(verify(1, ''), /Why: POST bank\.example\/charges\(\) has .*\n +No fault[^]*:lock"/);
+  assert.match(verify(1, ''), /Why: POST bank\.example\/charges\(\) has .*\n.*\n.*\n +No fault[^]*:lock"/);
   verify(0, 'config.registerLambdaContext({ getRemainingTimeInMillis: () => 900_000 });');
 });

@@ -9,9 +9,8 @@ function note_input() {
   if (host.is_loading && !host.request && site_of()) host.depends_on_request = true;
 }
 
-// This is Chris Doty-Humphrey's generator sfc32.
-const state = new Int32Array([1, 2, 3, 4]);
-function next_word() {
+/** @param {Int32Array} state  This is Chris Doty-Humphrey's generator sfc32. */
+function next_word(state) {
   const word = state[0] + state[1] + state[3]++ | 0;
   state[0] = state[1] ^ state[1] >>> 9;
   state[1] = state[2] + (state[2] << 3);
@@ -19,23 +18,45 @@ function next_word() {
   return word >>> 0;
 }
 
-/** @param {number} seed */
-export function seed_random(seed) {
-  state[1] ^= seed;
-  for (let round = 0; round < 12; ++round) next_word();
+/** @type {Map<string, Int32Array>} */
+const streams_before_requests = new Map();
+
+/**
+ * Each line of the project has its own stream, so a request draws the same numbers there in a reference
+ * run, whatever it has done before.
+ * @type {(seed: number, place: string) => Int32Array}
+ */
+function stream_of(seed, place) {
+  const streams = host.request?.streams ?? streams_before_requests;
+  const name = `${seed} ${place}`;
+  const state = streams.get(name) ?? Int32Array.of(1, 2, 3, 4);
+  if (!streams.has(name)) {
+    for (const letter of name.padEnd(name.length + 12)) {
+      state[1] ^= letter.charCodeAt(0);
+      next_word(state);
+    }
+    streams.set(name, state);
+  }
+  return state;
 }
 
 /** @type {<T extends ArrayBufferView>(array: T) => T} */
 export function fill_random(array) {
   note_input();
+  const stream = stream_of(host.request?.seed ?? 0, site_of()?.place ?? '');
   const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
-  for (let i = 0; i < bytes.length; ++i) bytes[i] = next_word();
+  for (let i = 0; i < bytes.length; ++i) bytes[i] = next_word(stream);
   return array;
 }
 
+// A seed is 1000 times the number of the delivery, plus that of the request. Consecutive deliveries draw
+// from opposite halves, so that a duplicate flips each coin the other way.
 Math.random = () => {
   note_input();
-  return (next_word() * 2 ** 21 + (next_word() >>> 11)) / 2 ** 53;
+  const [seed, place] = [host.request?.seed ?? 0, site_of()?.place ?? ''];
+  const half = (next_word(stream_of(seed % 1000, place)) + Math.floor(seed / 1000)) % 2;
+  const stream = stream_of(seed, place);
+  return (half + (next_word(stream) * 2 ** 20 + (next_word(stream) >>> 12)) / 2 ** 52) / 2;
 };
 
 const NativeDate = Date;

@@ -9,6 +9,7 @@ import 'core-js/stable/url/index.js';
 import 'core-js/stable/url-search-params/index.js';
 import { Buffer } from 'buffer/';
 import { host, place_of, refuse, shown, unsupported, with_others_unsupported } from './host.js';
+import { masked } from './secrets.js';
 
 const log_lines_max = 100;  // for one event
 
@@ -30,7 +31,7 @@ class TextDecoder {
 const printer = (is_error) => (/** @type {unknown[]} */ ...values) => {
   const line = values.map((value) => typeof value === 'string' ? value : shown(value)).join(' ');
   if (is_error && host.request) host.request.report.error = (values.flatMap((value) => value instanceof Error ? place_of(value.stack ?? '') : [])[0] ?? '') + line;
-  if (host.commands.length < log_lines_max) host.commands.push({ log: line });
+  if (host.commands.length < log_lines_max) host.commands.push({ log: masked(line) });
 };
 const ignore = () => {};
 

@@ -1,20 +1,29 @@
 // The process's connection to the simulator (core/script/parts/app/process_node.js).
 //
-// Events:    { request, number, now, seed, explains }   { call, result }   { call, failure }   { timer }
-// Commands:  { call, to, message, fields, transaction }   { timer, delay_ms }   { cancel }
+// Events:    { request, number, now, seed, explains, day, shift }   { call, result }   { call, failure }   { timer }
+// Commands:  { call, to, message, fields, transaction, is_http }   { timer, delay_ms }   { cancel }
 //            { respond, response }   { log }   { refusal }
+
+import { masked } from './secrets.js';
 
 /** @typedef {{ offset: number, place: string, callee: string }} Site  a call in the project's own code */
 /**
  * @typedef {object} ActiveRequest
+ * @property {number} number
+ * @property {number} seed
+ * @property {boolean} explains  it belongs to a reference run
+ * @property {number} [day]  since the first request
+ * @property {number} [shift]  of the event's date, in seconds
+ * @property {Map<string, Int32Array>} streams  of random numbers, by the line that draws them
  * @property {Headers} [headers]
  * @property {Record<string, any>} [user]  who is signed in
- * @property {Set<string>} failed_calls  the effects that have timed out, or "" for a call to a store
+ * @property {Map<string, string>} failed_calls  each with the name of its effect, or "" for a call to a store
+ * @property {boolean} [has_retried]  a call has failed, and has succeeded later
  * @property {(() => unknown)[]} after  to run after the response
  * @property {Report} report  for a verdict "not tested", and for the gaps of other verdicts
  */
 /**
- * @typedef {{ error?: string, written: string[], misses: object[], updates: object[], assumptions: string[], effects?: boolean }} Report
+ * @typedef {{ error?: string, written: string[], misses: object[], updates: object[], assumptions: string[], calls: number, effects: string[] }} Report
  */
 
 export const start_ms = 1_767_225_600_000;  // usual_start_date_ms in core/run/setup.h
@@ -27,7 +36,7 @@ export const host = {
   active: new Set(),
   /** @type {object[]} */
   commands: [],
-  /** @type {Map<number, { settle: (event: any) => void, request: ActiveRequest | null, action: string }>} */
+  /** @type {Map<number, { settle: (event: any) => void, request: ActiveRequest | null, action: string, sent: object }>} */
   calls: new Map(),
   /** @type {string | null} */
   refusal: null,
@@ -151,7 +160,7 @@ export const with_others_unsupported = (name, members, advice) => Object.setProt
 export function shown(value, depth = 0) {
   if (value instanceof Error) return `${value.name}: ${value.message}`;
   if (typeof value === 'function') return '…';
-  if (typeof value === 'string') return JSON.stringify(shortened(value, 40));
+  if (typeof value === 'string') return JSON.stringify(shortened(masked(value), 40));
   if (typeof value !== 'object' || value === null) return String(value);
   if (typeof value.toJSON === 'function') return JSON.stringify(value);
   if (depth > 3) return '…';
@@ -165,14 +174,28 @@ export const shortened = (text, length_max = 150) =>
 
 /**
  * Sends a request to a part. The promise never rejects, and has the event that ends the call.
- * @param {{ to: string, message: string, fields: Record<string, any>, transaction?: number }} request
+ * @param {{ to: string, message: string, fields: Record<string, any>, transaction?: number, is_http?: boolean }} request
  * @param {Site | undefined} site
  * @param {string} text  the arguments, as a finding shows them
  * @returns {Promise<{ call: number, result?: any, failure?: string }>}
  */
 export function call_part({ fields, ...request }, site, text) {
   const call = next_id();
-  const origin = { '_#at': site?.offset ?? 0, '_#as': [shortened(site?.callee || request.to), shortened(text)] };
+  const origin = { '_#at': site?.offset ?? 0, '_#as': [shortened(site?.callee || request.to), shortened(masked(text))] };
+  if (host.request) host.request.report.calls += 1;
+  if (request.message === 'Perform') host.request?.report.effects.push(fields.action);
   host.commands.push({ call, ...request, fields: { ...fields, ...origin } });
-  return new Promise((settle) => host.calls.set(call, { settle, request: host.request, action: fields.action ?? '' }));
+  return new Promise((settle) => host.calls.set(call, { settle, request: host.request, action: fields.action ?? '', sent: [request.to, request.message, fields] }));
 }
+
+/**
+ * Each service has its own idempotency keys, and keeps them for a day.
+ * @type {(service: string, key: string | null | undefined) => string | undefined}
+ */
+export const scoped_key = (service, key) => key ? `${service} ${host.request?.day ?? 0} ${key}` : undefined;
+
+/**
+ * What a reference run must know about a call to a service, in order to compare the order of calls.
+ * @type {(service: string, object?: string) => object | undefined}
+ */
+export const call_notes = (service, object) => host.request?.explains ? { service, object, request: host.request.number } : undefined;

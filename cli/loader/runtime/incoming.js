@@ -36,7 +36,7 @@ function signature_headers(number, body, is_from_stripe) {
 export async function incoming_request(number, active) {
   const { events, requests } = test.options;
   const stripe_event = project.stripe.events[number - 1];
-  const given = stripe_event ? { body: stripe_event } : (requests ?? events)[number - 1];
+  const given = stripe_event ? { body: { ...stripe_event, created: stripe_event.created + (active.shift ?? 0) } } : (requests ?? events)[number - 1];
   const { route, method, path, export: name } = project.targets[number - 1];
   const body = typeof given.body === 'string' ? given.body : JSON.stringify(given.body) ?? '';
   const headers = new Headers({

@@ -1,10 +1,11 @@
 // Routes each outgoing request to a simulated service. No request reaches a real host.
 
 import project from 'netsplit:data';
-import { call_part, host, refuse, shown } from './host.js';
+import { call_notes, call_part, refuse, scoped_key, shown } from './host.js';
 import { postgrest_response } from './postgrest.js';
 import { upstash_response } from './redis_commands.js';
 import { test } from './replacements.js';
+import { masked } from './secrets.js';
 import { stripe_response } from './stripe_api.js';
 import { user_response } from './supabase_auth.js';
 
@@ -12,6 +13,7 @@ import { user_response } from './supabase_auth.js';
 /** @typedef {(request: Outgoing) => Promise<Response>} Service  rejects if the connection fails */
 
 const key_headers = ['idempotency-key', 'x-idempotency-key', 'paypal-request-id'];
+const id_segment = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/;  // but not a version
 
 /** @type {(pattern: string, route: string) => boolean} A star stands for any text. */
 const matches = (pattern, route) =>
@@ -26,16 +28,23 @@ function parsed(text) {
   }
 }
 
-/** @type {(request: Outgoing, stated: unknown) => Promise<Response>} Each request other than a GET is an effect. */
-async function stated_response({ method, url, headers, body, site }, stated) {
-  const action = `${method} ${url.host}${url.pathname}`;
-  const idempotencyKey = key_headers.map((name) => headers.get(name)).find(Boolean) ?? undefined;
-  const request = method === 'GET' ? { message: 'Read', fields: { action } } : { message: 'Perform', fields: { action, id: url.search + body, idempotencyKey } };
-  if (method !== 'GET' && host.request) host.request.report.effects = true;
-  const { failure } = await call_part({ to: 'services', ...request }, site ?? { offset: 0, place: '', callee: 'fetch' },
-    [action, body && shown(parsed(body))].filter(Boolean).join(', '));
+/** @type {(request: Outgoing, pattern: string, stated: unknown) => Promise<Response>} Each request other than a GET is an effect. */
+async function stated_response({ method, url, headers, body, site }, pattern, stated) {
+  // Where the test's route has a star, a segment with a digit may be a generated id, so it counts as an argument.
+  const address = masked(`${url.host}${url.pathname}`);
+  const general = pattern.includes('*') ? address.replace(new RegExp(id_segment, 'g'), '/*') : address;
+  const action = `${method} ${general}`;
+  const id = masked(`${general === address ? '' : `${address} `}${url.search}${body}`);
+  const idempotencyKey = scoped_key(url.host, key_headers.map((name) => headers.get(name)).find(Boolean));
+  // A POST to an address without an id creates an object, and changes none.
+  const has_object = method !== 'POST' || id_segment.test(address);
+  const _notes = call_notes(url.host, has_object ? address + url.search : undefined);
+  const request = method === 'GET' ? { message: 'Read', fields: { action } } : { message: 'Perform', fields: { action, id, idempotencyKey, _notes } };
+  const { failure } = await call_part({ to: 'services', is_http: true, ...request }, site ?? { offset: 0, place: '', callee: 'fetch' },
+    [`${method} ${address}`, body && shown(parsed(body))].filter(Boolean).join(', '));
   if (failure === 'timeout') throw Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
-  if (failure) return Response.json({ error: 'This idempotency key was used with other parameters.' }, { status: 422 });
+  if (failure === 'key reused') return Response.json({ error: 'This idempotency key was used with other parameters.' }, { status: 422 });
+  if (failure) return Response.json({ error: 'Try again later.' }, { status: parseInt(failure) });
   const result = typeof stated === 'function' ? await stated({ url, headers, body: parsed(body) }) : stated;
   return result instanceof Response ? result : typeof result === 'string' ? new Response(result) : Response.json(result ?? null);
 }
@@ -46,7 +55,7 @@ export async function send(request) {
   if (url.hostname === 'api.stripe.com') return stripe_response(request);
   const route = `${method} ${url.origin}${url.pathname}`;
   const stated = Object.entries(test.options.responses ?? {}).find(([pattern]) => matches(pattern, route));
-  if (stated) return stated_response(request, stated[1]);
+  if (stated) return stated_response(request, ...stated);
   if (url.hostname.endsWith('.upstash.io') && project.uses_redis) return upstash_response(request);
   if (url.pathname.startsWith('/rest/v1/')) return postgrest_response(request);
   if (method === 'GET' && url.pathname === '/auth/v1/user') return user_response(request);

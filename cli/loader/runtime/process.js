@@ -2,23 +2,24 @@
 // receive(), then the promise jobs, and then finish().
 
 import { locale_advice, process, use_plain_formats } from './globals.js';
-import { fire_timer, has_timer_of, run_immediate, seed_random, update_timers } from './determinism.js';
+import { fire_timer, has_timer_of, run_immediate, update_timers } from './determinism.js';
 import { call_handler, load_routes } from './handlers.js';
-import { host, place_of, replace_advice, shortened, shown, site_of } from './host.js';
+import { host, place_of, replace_advice, shown, site_of } from './host.js';
 import { incoming_request } from './incoming.js';
 import { test } from './replacements.js';
+import { masked } from './secrets.js';
 
 /** @typedef {import('./host.js').ActiveRequest} ActiveRequest */
 
 const missing_globals = /^'(Intl|Blob|File|FormData|\w+Stream|Event|WebAssembly|MessageChannel|navigator|Iterator)' is not defined$/;
 const ticks_of_idle_process = 3;
-const body_length_max = 400;  // of a response, in the simulator's state
+const transient_failures = /^(timeout|aborted|deadlock|serialization failure|429|500)/;
 
 /** @type {Error[]} The engine's own errors, whether or not the code has caught them. */
 const engine_errors = [];
 Object.assign(globalThis, { netsplitErrors: engine_errors });
 
-/** @type {{ request: ActiveRequest, id: number, status: number, body: string, explains: boolean }[]} */
+/** @type {{ request: ActiveRequest, id: number, status: number, body: string }[]} */
 const responses = [];
 /** @type {Promise<void> | undefined} */
 let loading;
@@ -55,17 +56,18 @@ async function response_to(number, request) {
   }
 }
 
-/** @param {{ request: number, number: number, now: number, seed: number, explains: boolean }} event */
-async function serve({ request: id, number, now, seed, explains }) {
+/** @param {{ request: number, now: number } & Pick<ActiveRequest, "number" | "seed" | "explains" | "day" | "shift">} event */
+async function serve({ request: id, now, ...given }) {
+  const report = { written: [], misses: [], updates: [], assumptions: [], calls: 0, effects: [] };
   /** @type {ActiveRequest} */
-  const request = { failed_calls: new Set(), after: [], report: { written: [], misses: [], updates: [], assumptions: [] } };
+  const request = { ...given, streams: new Map(), failed_calls: new Map(), after: [], report };
   host.now_ms = Math.max(host.now_ms, now);
-  seed_random(seed);
   host.active.add(host.request = request);
-  const response = await response_to(number, request);
+  const response = await response_to(request.number, request);
   host.active.delete(request);
-  for (const task of request.after) setImmediate(task);
-  responses.push({ request, id, explains, ...response });
+  // A query of Prisma starts only when it is awaited.
+  for (const task of request.after) setImmediate(() => Promise.resolve().then(task).catch(console.error));
+  responses.push({ request, id, ...response });
 }
 
 /** @param {string} text */
@@ -78,7 +80,9 @@ export function receive(text) {
   if (!call) return;
   host.calls.delete(event.call);
   host.request = call.request ?? host.request;
-  if (['timeout', 'aborted', 'deadlock', 'serialization failure'].includes(event.failure)) host.request?.failed_calls.add(call.action);
+  const { request } = host;
+  if (transient_failures.test(event.failure)) request?.failed_calls.set(JSON.stringify(call.sent), call.action);
+  else if (request?.failed_calls.size && event.failure === undefined && request.failed_calls.delete(JSON.stringify(call.sent))) request.has_retried = true;
   call.settle(event);
 }
 
@@ -104,20 +108,23 @@ function examine_errors(limit) {
  */
 export function finish(limit) {
   examine_errors(limit);
-  if (host.refusal !== null) return JSON.stringify([{ refusal: host.refusal.replace(/\s+/g, ' ') }]);
+  if (host.refusal !== null) return JSON.stringify([{ refusal: masked(host.refusal).replace(/\s+/g, ' ') }]);
   try {
     if (run_immediate()) return '';
   } catch (error) {
     console.error(error);
     return '';
   }
-  for (const { request, id, status, body, explains } of responses.splice(0)) {
+  for (const { request, id, status, body } of responses.splice(0)) {
+    const { report } = request;
     const unfinished = [...host.calls.values()].filter((call) => call.request === request).map(({ action }) => action);
     if (has_timer_of(request)) unfinished.push('');
     const response = {
-      status, _body: test.options.requests && shortened(body, body_length_max),
-      _disturbed: [...new Set([...request.failed_calls, ...unfinished])].sort(),
-      _report: explains ? { ...request.report, effects: request.report.effects || unfinished.length > 0 } : undefined,
+      status, _body: test.options.requests && body,
+      _disturbed: [...new Set([...request.failed_calls.values(), ...unfinished])].sort(),
+      _retried: request.has_retried,
+      _draws: request.streams.size > 0 || undefined,
+      _report: request.explains ? { ...report, changes: [...report.written, ...report.effects], effects: report.effects.length + unfinished.length > 0 } : undefined,
     };
     host.commands.push({ respond: id, response });
   }

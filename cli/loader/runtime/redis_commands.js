@@ -26,7 +26,7 @@ export function checked_command(name, given, site) {
 
 /** @type {(message: string, fields: object, commands: string[][], site: Site | undefined, text: string) => Promise<any>} */
 async function call_redis(message, fields, commands, site, text) {
-  if (host.request && commands.some(([name]) => name in writes)) host.request.report.effects = true;
+  if (commands.some(([name]) => name in writes)) host.request?.report.effects.push('redis');
   const { result = null, failure } = await call_part({ to: 'redis', message, fields },
     site ?? { offset: 0, place: '', callee: `redis.${commands[0]?.[0].toLowerCase()}` }, text);
   if (failure) throw Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });

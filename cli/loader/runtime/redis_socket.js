@@ -69,15 +69,21 @@ class RedisSocket extends Duplex {
   _write(chunk, encoding, done) {
     this.#input = Buffer.concat([this.#input, chunk]);
     const request = host.request;
+    /** @type {[string, string[], import('./host.js').Site | undefined][]} */
+    const commands = [];
     for (let command; (command = first_command(this.#input)); this.#input = this.#input.subarray(command.size)) {
       const [name, ...given] = command.words;
-      const site = take_site(name.toLowerCase());
-      this.#previous = this.#previous.then(async () => {
-        host.request = request ?? host.request;
-        const text = this.destroyed ? '' : await this.#reply(name.toUpperCase(), given, site);
-        if (!this.destroyed) this.push(Buffer.from(text));
-      }).catch((error) => this.destroy(error));
+      commands.push([name.toUpperCase(), given, take_site(name.toLowerCase())]);
     }
+    // Redis sends the replies to a pipeline together, so a client that loses them sends all of it again.
+    this.#previous = this.#previous.then(async () => {
+      let text = '';
+      for (const command of commands) {
+        host.request = request ?? host.request;
+        if (!this.destroyed) text += await this.#reply(...command);
+      }
+      if (!this.destroyed) this.push(Buffer.from(text));
+    }).catch((error) => this.destroy(error));
     done();
   }
 

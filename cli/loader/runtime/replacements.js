@@ -2,7 +2,9 @@
 // replacement that returns a promise is an effect in the simulator, and can fail like any other call.
 
 import { node_crypto } from './crypto.js';
-import { call_part, host, shown, site_of, with_others_unsupported } from './host.js';
+import { database_advice, database_of } from './databases.js';
+import { call_notes, call_part, host, refuse, scoped_key, shown, site_of, with_others_unsupported } from './host.js';
+import { masked } from './secrets.js';
 
 /** @type {{ options: Record<string, any> }} */
 export const test = { options: {} };
@@ -41,10 +43,14 @@ function recorded(given) {
 
 /** @type {(action: string, given: any[], site?: import('./host.js').Site) => Promise<void>} */
 async function perform(action, given, site) {
-  const key = given.map((one) => one?.idempotencyKey).find((one) => typeof one === 'string');
-  if (host.request) host.request.report.effects = true;
-  const { failure } = await call_part({ to: 'services', message: 'Perform', fields: { action, id: recorded(given), idempotencyKey: key } },
-    site, shown(given).slice(1, -1));
+  const database = database_of(action);
+  if (database) refuse(`${database} (${action}), and a replacement would leave its data untested`, database_advice, site);
+  const service = action.split('.')[0];
+  const idempotencyKey = scoped_key(service, given.map((one) => one?.idempotencyKey).find((one) => typeof one === 'string'));
+  // A first argument that is a string or a number usually says which object the call changes.
+  const _notes = call_notes(service, /^(string|number)$/.test(typeof given[0]) ? `${service} ${given[0]}` : undefined);
+  const { failure } = await call_part({ to: 'services', message: 'Perform', fields: { action, id: masked(recorded(given)), idempotencyKey, _notes } },
+    { offset: 0, place: '', ...site, callee: site?.callee || action }, shown(given).slice(1, -1));
   if (failure) throw new Error(`${action} failed: ${failure}`);
 }
 
@@ -62,7 +68,7 @@ const stubbed = (name, result) => new Proxy(function () {}, {
   construct: () => stubbed(name, result),
   apply(target, self, given) {
     const site = site_of(name.split('.').at(-1));
-    let is_factory = host.is_loading || /[a-z]Client$|\.(createTransport|init|setApiKey)$/.test(name);
+    let is_factory = host.is_loading;
     const done = Promise.resolve().then(() => is_factory ? stubbed(name, result) : perform(name, given, site).then(() => result));
     return new Proxy(done, {
       get(promise, key) {
@@ -75,8 +81,12 @@ const stubbed = (name, result) => new Proxy(function () {}, {
   },
 });
 
-/** @type {(name: string, value: any, owner?: object) => any} */
-function observed(name, value, owner) {
+/**
+ * A replacement that runs an async function of the project wraps it, as a check of the session does.
+ * That is no effect, and neither is an async function that returns a stub.
+ * @type {(name: string, value: any, owner?: object, wrapper?: { has_run: boolean }) => any}
+ */
+function observed(name, value, owner, wrapper) {
   if (stub_results.has(value)) return stubbed(name, stub_results.get(value));
   const is_data = typeof value !== 'object' || value === null || Array.isArray(value) || value instanceof Date;
   if (is_data && typeof value !== 'function') return value;
@@ -88,8 +98,20 @@ function observed(name, value, owner) {
     construct: (target, given) => observed(name, new target(...given)),
     apply(target, self, given) {
       const site = site_of(name.split('.').at(-1));
-      const result = target.apply(owner, given);
-      return result instanceof Promise ? Promise.all([result, perform(name, given, site)]).then(([first]) => first) : observed(name, result);
+      const own = given.some((one) => typeof one === 'function') ? { has_run: false } : wrapper;
+      const result = target.apply(owner, given.map((one) => typeof one !== 'function' || !own ? one : new Proxy(one, {
+        apply(...call) {
+          const returned = Reflect.apply(...call);
+          own.has_run ||= returned instanceof Promise;
+          return returned;
+        },
+      })));
+      if (!(result instanceof Promise)) return observed(name, result, undefined, own);
+      let is_factory = false;
+      return result.then((settled) => {
+        is_factory = stub_results.has(settled);
+        return is_factory ? observed(name, settled) : settled;
+      }).finally(() => is_factory || own?.has_run ? undefined : perform(name, given, site));
     },
   });
 }

@@ -12,7 +12,7 @@
 namespace netsplit::script {
 namespace {
 
-constexpr std::size_t reference_runs_max = 2'000;
+constexpr std::size_t reference_runs_max = 20'000;
 constexpr std::uint64_t reference_steps_max = 50'000;
 constexpr Time request_distance_us = seconds(10);
 

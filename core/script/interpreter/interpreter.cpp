@@ -94,6 +94,10 @@ std::optional<Phrase> translatable_witness(Machine& machine, JSValueConst witnes
         phrase("{} has {}, which it would not have if each request ran once.",
                {value(0), value(1)}),
         phrase("{} lacks {}, which it would have if each request ran once.", {value(0), value(1)}),
+        phrase("{} takes effect after {}, but would come first if each request ran once.",
+               {value(0), value(1)}),
+        phrase("{} was {} for an acknowledged request, but a duplicate has replaced it.",
+               {value(0), value(1)}),
         phrase("{} is negative: {}.", {value(0), value(1)})}) {
     if (candidate.english() == why) return candidate;
   }
@@ -354,8 +358,15 @@ Verdict QuickjsInterpreter::judge(Surroundings&& around, std::size_t property) {
         "the property returns true: return a string that describes the violation, or nothing if it "
         "holds; write a predicate as { holds: (world) => … }");
   if (machine.async_handlers) {
-    if (const std::optional<Phrase> why = translatable_witness(machine, value.get(), answer.why))
-      return violated(*why, std::move(answer.nodes), std::move(answer.events));
+    if (const std::optional<Phrase> why = translatable_witness(machine, value.get(), answer.why)) {
+      const auto text_in = [&](const char* name) {
+        const Owned text = machine.field(value.get(), name);
+        return JS_IsString(text.get()) ? machine.text(text.get()) : std::string();
+      };
+      Verdict verdict = violated(*why, std::move(answer.nodes), std::move(answer.events));
+      verdict.advice = {text_in("_fix"), text_in("_accept")};
+      return verdict;
+    }
   }
   return violated(std::move(answer.why), std::move(answer.nodes), std::move(answer.events));
 }

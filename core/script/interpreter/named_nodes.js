@@ -167,7 +167,7 @@
     return [...are_default ? ["script"] : [], ...scenario?.faultModel?.unstated ?? []];
   };
 
-  // In a reference run, nothing irregular happens. parts/outcomes.js explains the variants.
+  // In a reference run, nothing irregular happens. parts/generated_values.js explains the variants.
   /** @param {typeof netsplitHost.referenceRun} variant */
   const make_reference_run = (variant) => {
     netsplitHost.referenceRun = variant;

@@ -353,8 +353,10 @@
   const unique_id = (ctx) => {
     const frame = native.frame();
     frame["_#ids"] = (frame["_#ids"] ?? 0) + 1;
-    const offset = typeof netsplitHost === "object" && netsplitHost.referenceRun === "other" ? 1000 : 0;
-    return `${ctx.self.name}-${frame["_#ids"] + offset}`;
+    // One variant of a reference run has ids that share no word with the usual ones.
+    if (typeof netsplitHost === "object" && netsplitHost.referenceRun === "other")
+      return `other${ctx.self.id}x${frame["_#ids"]}x`;
+    return `${ctx.self.name}-${frame["_#ids"]}`;
   };
 
   const is_record = native.isRecord;

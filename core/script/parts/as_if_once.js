@@ -1,7 +1,9 @@
 // The property "as if each request ran once" for a design with clients.
-import { compare_with_references, remarks, rules_of } from "./outcomes.js";
+import {
+  accepting_line, accepting_option, differences_from_run, fewest_differences, rules_of, without_ignored,
+} from "./outcomes.js";
 
-/** @typedef {import("./outcomes.js").Outcome} Outcome */
+/** @typedef {import("./comparison.js").Outcome} Outcome */
 /** @typedef {{ request: number[], is_confirmed: boolean }} ClientCall */
 
 const calls_max = 5;
@@ -48,12 +50,12 @@ const orders_of = (calls) => [
 
 /** @type {typeof import("netsplit/parts").asIfOnce} */
 export const asIfOnce = (options) => {
-  const given = checkedOptions("asIfOnce", options, ["ignore", "strict"]);
-  const rules = rules_of(given);
+  const given = checkedOptions("asIfOnce", options, ["ignore", "mayRepeat", "strict"]);
+  if (given.strict) noteMistake("asIfOnce needs no option strict, because every difference fails: remove it", "strict");
   const subject = "the list of rows and effects";
   noteSelector(subject);
   return (world) => {
-    const places = outcome_of(world);
+    const places = without_ignored(outcome_of(world), given.ignore);
     if (netsplitHost.referenceRun) return JSON.stringify({ places });
     const calls = calls_of(world);
     if (calls.length > calls_max)
@@ -61,11 +63,11 @@ export const asIfOnce = (options) => {
     const clients = named_nodes(world).filter(([, node]) => is_client(node)).map(([name]) => `${name}.results`);
     const is_result = (/** @type {string} */ place) => clients.includes(place);
     noteSelector(subject, Object.entries(places).some(([place, list]) => !is_result(place) && list.length > 0));
-    const { major, minor } = JSON.parse(netsplitHost.remembered(JSON.stringify([given, calls, places]), () => {
-      const found = compare_with_references(JSON.parse(JSON.stringify(places)), orders_of(calls), { ...rules, is_result });
-      return JSON.stringify(found);
+    const rules = { ...rules_of(given), is_result };
+    const [found] = JSON.parse(netsplitHost.remembered(JSON.stringify([given, calls, places]), () => {
+      const outcome = JSON.parse(JSON.stringify(places));
+      return JSON.stringify(fewest_differences(orders_of(calls), (order) => differences_from_run(outcome, order, rules)));
     }));
-    for (const place of minor) netsplitHost.remark(remarks.minor, place);
-    return major[0];
+    return found && { ...found, _accept: `asIfOnce({ ${accepting_line(...accepting_option(found), given)} })` };
   };
 };

@@ -43,8 +43,8 @@ auto members(Value& v) {
   } else if constexpr (std::is_same_v<T, Parameters>) {
     return std::tie(v.values);
   } else if constexpr (std::is_same_v<T, Verdict>) {
-    return std::tie(v.holds, v.why, v.nodes, v.events, v.measured, v.decided, v.why_source,
-                    v.error);
+    return std::tie(v.holds, v.why, v.nodes, v.events, v.measured, v.decided, v.why_source, v.error,
+                    v.advice);
   } else if constexpr (std::is_same_v<T, ScriptError>) {
     return std::tie(v.kind, v.line, v.column, v.is_refusal);
   } else if constexpr (std::is_same_v<T, Fact>) {

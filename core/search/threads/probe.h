@@ -25,9 +25,9 @@ enum class Precondition : std::uint8_t {
 
 // parts/outcomes.js and parts/api.js use these numbers.
 enum class Remark : std::uint8_t {
-  minor_difference,  // in the table, column or effect that the text names
-  no_effect,         // the text names a request, and the lookup that found no row
-  fresh_process,     // the text is the number of irregular deliveries in a run
+  masked_cause,   // another cause has a difference in a run that the named property is about
+  no_effect,      // the text names a request, and the lookup that found no row
+  fresh_process,  // the text is the number of irregular deliveries in a run
   long_lived_process,
   assumption,  // about a table, where the project does not say
   reused_key,  // the text names the provider that has refused a request for that reason

@@ -30,6 +30,7 @@ struct Simplification {
   std::string usual = {};
   Phrase assumption = {};
   bool is_relied_on = false;  // the code is known to depend on the difference
+  Variation::Consequence consequence = Variation::Consequence::assumption;
 };
 
 std::vector<Simplification> simplifications_of(const std::string& node) {
@@ -49,6 +50,12 @@ std::vector<Simplification> simplifications_of(const std::string& node) {
       {"idempotent email", phrase("a provider behind {} that ignores idempotency keys", {node}),
        true, "idempotencyKeys", "false", "true",
        phrase("the provider behind {} honours idempotency keys", {node})},
+      {.name = "fresh heap",
+       .what = phrase("requests that share a process"),
+       .option = "process",
+       .lifted = "\"shared\"",
+       .usual = "\"fresh\"",
+       .consequence = Variation::Consequence::violation},
       {"durable commit",
        phrase("a crash of {} that loses commits, as with synchronous_commit = off", {node})},
       {"fenced primary", phrase("an old primary of {} that serves after a failover", {node})},
@@ -200,7 +207,7 @@ class AssumptionLister {
   }
 
   void add_option(Variation::Kind kind, NodeId node, const Simplification& one) {
-    Variation variation{kind, one.what};
+    Variation variation{kind, one.what, {}, one.consequence};
     if (one.is_relied_on) variation.gap = one.what;
     if (!one.option.empty()) {
       if (part_at(node) == nullptr || !leaves_unstated(*part_at(node), one.option)) return;

@@ -25,6 +25,7 @@ class VariationStage {
   void try_start_times();
   // Adds the variations that this coverage calls for, unless they are known.
   void plan(const Exercised& exercised);
+  void add_assumptions(const Exercised& exercised);
   bool has_work() const;
   // Returns the number of simulated steps. Requires: has_work().
   std::uint64_t advance();
@@ -38,7 +39,6 @@ class VariationStage {
   template <class Work>
   void spend_time(Work work);
   void add(std::vector<Variation> variations);
-  void add_assumptions(const Exercised& exercised);
   std::vector<std::string> open_properties(const VariationSearch& search) const;
   VariationSearch* next_search() const;
   void take_turn(VariationSearch& search);

@@ -1,53 +1,38 @@
 // The property "as if each request ran once", as one property for each cause, so that `verify` shows
 // an example of each.
-import { reference_run, remarks, rules_of } from "../outcomes.js";
-import { deliveries_max, judge_events, judge_requests, numbers_to } from "./causes.js";
+import { late_s } from "../generated_values.js";
+import { accepting_line, accepting_option, is_listed, reference_run, remarks, rules_of } from "../outcomes.js";
+import { is_response, run_of } from "./app_outcome.js";
+import { judge, plain_history } from "./causes.js";
+import { client_of, fixes } from "./fixes.js";
+import { makes_choice, numbers_to, order_dependent_places } from "./references.js";
 import { is_success } from "./sender.js";
 
-/** @typedef {import("../outcomes.js").Outcome} Outcome */
-/** @typedef {import("../outcomes.js").Rules} Rules */
-/** @typedef {import("./causes.js").Requests} Requests */
+/** @typedef {import("../comparison.js").Difference} Difference */
+/** @typedef {import("./causes.js").Test["requests"]} Requests */
+/** @typedef {{ ignore: string[], mayRepeat?: string[], failures?: string[] }} Accepted */
 
-// Repeating one of these changes nothing: an update of a Stripe object, or of a user in Clerk.
-const idempotent_actions = /^\w+ \/v1\/\w+\/[a-z]+_\w+$|^@clerk\/.*\.update\w+$/;
-
-/** @type {(world: World) => Outcome} */
-const outcome_of = ({ parts }) => {
-  /** @type {Outcome} */
-  const places = {};
-  const { db, redis, stripe, services, users } = { ...parts };
-  for (const table of db?.disk.tables.keys() ?? []) places[table] = db.storedRows(table);
-  if (redis) Object.assign(places, redis.outcome());
-  for (const { action, id } of [...stripe?.effects ?? [], ...services?.effects ?? []]) {
-    const calls = places[`${action}()`] ??= [];
-    if (!idempotent_actions.test(action) || calls.at(-1)?.call !== id) calls.push({ call: id });
-  }
-  // An unsuccessful request may have taken effect or not, so only a reference run records it.
-  for (const [number, response] of Object.entries(/** @type {Record<string, any>} */ (users?.responses ?? {}))) {
-    if (is_success(response) || netsplitHost.referenceRun) places[`request ${number}`] = [{ succeeded: is_success(response), body: response.body }];
-  }
-  return places;
-};
-
-// Refuses to test a handler that fails or does nothing, and otherwise returns the remarks on the test.
-/** @type {(targets: { label: string }[], has_users: boolean, requests: Requests, rules: Rules) => [number, string][]} */
-const check_reference = (targets, has_users, requests, rules) => {
-  /** @type {(order: number[]) => { number: number, status: number, body?: string, _report?: any }[]} */
+// Refuses to test a handler that fails or does nothing, and otherwise returns what a run without
+// faults shows about the test.
+/** @type {(targets: { label: string }[], has_users: boolean, requests: Requests, ignore: string[], has_masks: boolean) => object} */
+const check_reference = (targets, has_users, requests, ignore, has_masks) => {
+  /** @type {(order: number[]) => { number: number, status: number, body: string, failed?: boolean, _draws?: boolean, _report?: any }[]} */
   const responses_to = (order) => reference_run("early", requests(order)).responses;
   // A user's request may rightly fail after another one, as for the last item, or need another one first.
   const responses = responses_to(numbers_to(targets.length))
     .map((response) => has_users && !is_success(response) ? responses_to([response.number])[0] : response);
-  const counts = (/** @type {string} */ table) => !rules.is_harmless(table);
-  const reports = responses.map(({ number, status, body, _report: { error, written = [], misses = [], effects } = {} }) => ({
-    name: targets[number - 1].label.replace(/^(event \d+), (.*)|^(.*), (request \d+)$/, "$1$4 ($2$3)"), status, body, error,
+  const counts = (/** @type {string} */ table) => !is_listed(ignore, table);
+  const reports = responses.map(({ number, status, body, failed, _report: { error, written = [], misses = [], effects } = {} }) => ({
+    name: targets[number - 1].label.replace(/^(event \d+), (.*)|^(.*), (request \d+)$/, "$1$4 ($2$3)"), status, body, failed, error,
     has_effect: effects || written.some(counts),
     miss: misses.find((/** @type {{ table: string }} */ { table }) => counts(table))?.text,
   }));
   const advice = (/** @type {string} */ miss) => `${miss} found no row; add one to rows, or change the ${has_users ? "request" : "event"}`;
-  for (const { name, status, body, error = body, miss } of reports) {
-    if (is_success({ status, body }) && (has_users || status < 300)) continue;
+  for (const { name, status, body, failed, error = body, miss } of reports) {
+    if (is_success({ status, body, failed }) && (has_users || status < 300)) continue;
     netsplitHost.refuse(`even without faults, ${name} gets ${status ? `the status ${status}` : "no response"}` +
-      (error ? `: ${error}` : "") + (miss ? `${error ? ";" : ":"} ${advice(miss)}` : ""));
+      (error ? `: ${error}` : "") + (miss ? `${error ? ";" : ":"} ${advice(miss)}` : "") +
+      (has_masks && status >= 400 && status <= 403 ? "; the handler gets masks instead of secrets, so compute what depends on a secret" : ""));
   }
   if (!reports.some((one) => one.has_effect)) {
     const { miss, error } = reports.find((one) => one.miss) ?? reports.find((one) => one.error) ?? {};
@@ -62,47 +47,99 @@ const check_reference = (targets, has_users, requests, rules) => {
     ...idle_events.map(({ name, miss, error }) => `${name}: ${miss ? `${miss} found no row` : error}`),
     ...idle_updates.map(({ text, why }) => `${text} ${why}`),
   ];
-  return /** @type {[number, string][]} */ ([
-    ...idle.map((text) => [remarks.no_effect, text]),
-    ...responses.flatMap(({ _report }) => _report.assumptions).map((text) => [remarks.assumption, text]),
-  ]);
+  return {
+    notes: [
+      ...idle.map((text) => [remarks.no_effect, text]),
+      ...responses.flatMap(({ _report }) => _report.assumptions).map((text) => [remarks.assumption, text]),
+    ],
+    draws: responses.some(({ _draws }) => _draws),
+    calls: responses.map(({ _report }) => _report.calls ?? 0),
+    bodies: responses.map(({ body }) => body),
+  };
+};
+
+// A text of a response that no response has without faults, such as "error": in { "error": "Try again." }.
+/** @type {(bodies: string[], usual: string[]) => string | undefined} */
+const failure_text = (bodies, usual) => bodies.flatMap((body) => [...body.match(/"\w+":/g) ?? [], body])
+  .find((text) => text !== "" && usual.every((body) => !body.includes(text)));
+
+/** @type {(difference: Difference, cause: string) => [option: string, name: string]} */
+const option_for = (difference, cause) => {
+  const { place, column, record } = difference;
+  // The part of a key from its first number onwards is usually an id or a time.
+  if (place === "redis") return ["ignore", `redis.${record.id.replace(/[a-z\d]*\d[^]*/i, "*")}`];
+  if (is_response(place)) return ["ignore", column === "body" || column === "status" ? column : place];
+  // A request that fails for good may be left out of the reference run, and so may all its calls.
+  return cause === "failsCleanly" && place.endsWith("()") ? ["ignore", place] : accepting_option(difference);
 };
 
 /**
  * @param {string} name  of the sender's node
  * @param {string[]} causes
- * @param {{ ignore?: string[], strict?: string[] }} options
- * @param {boolean} is_long_lived
+ * @param {Accepted} accepted  by the test file
+ * @param {{ store?: string, updateTimes?: string[], assumptions?: string[], has_masks?: boolean }} project
  * @returns {Record<string, (world: World) => any>}
  */
-export const app_properties = (name, causes, options, is_long_lived) => {
+export const app_properties = (name, causes, accepted, { store = "prisma", updateTimes = [], assumptions = [], has_masks = false }) => {
   const has_users = name === "users";
-  const rules = { ...rules_of(options), is_result: (/** @type {string} */ place) => /^request \d$/.test(place) };
+  /** @type {(cause: string) => string} Only requests that repeat have all causes. */
+  const listed = (cause) => causes.includes(cause) ? cause : "failsCleanly";
+
+  /** @type {(difference: Difference, cause: string, sender: any, usual_bodies: string[], retrieves: boolean) => object} */
+  const advice_for = (difference, cause, sender, usual_bodies, retrieves) => {
+    if (sender.options.process === "shared") return { _fix: fixes.process.other, _accept: 'process: "fresh"' };
+    const bodies = Object.values(has_users ? sender.responses : {}).filter(is_success).map(({ body }) => body);
+    const text = cause === "reportsFailures" && failure_text(bodies, usual_bodies);
+    const [option, value] = text ? ["failures", text] : option_for(difference, cause);
+    // A race between two retrievals, or between two updates, leaves an old state as a late event does.
+    const is_stale = difference.kind === "changed" && (difference.place === "stripe" || (cause === "handlesConcurrency" && retrieves));
+    const topic = difference.kind === "replaced" ? "replaced" : is_stale || difference.kind === "reordered" ? "handlesReordering" : cause;
+    const by_cause = fixes[client_of(difference.place, store)];
+    return { _fix: by_cause[topic] ?? by_cause.other, _accept: accepting_line(option, value, accepted) };
+  };
+
   /** @type {(world: World, cause: string) => any} */
   const witness_of = (world, cause) => {
     const { [name]: sender, redis } = { ...world.parts };
+    const run = run_of(world, sender, [...accepted.ignore, ...updateTimes]);
     if (netsplitHost.referenceRun)
-      return JSON.stringify({ places: outcome_of(world), responses: sender._responses, retrieves: !has_users && sender._was_asked });
+      return JSON.stringify({ ...run, history: sender.history(), responses: sender._responses, retrieves: !has_users && sender._was_asked });
     /** @type {Requests} */
     const requests = (values) => values.map((value) => [sender.id, value]);
-    const { targets, irregularities } = sender.options;
-    const test_remarks = netsplitHost.remembered("reference", () => JSON.stringify(check_reference(targets, has_users, requests, rules)));
+    const { targets, irregularities, process } = sender.options;
+    const { notes, bodies, draws, calls } = JSON.parse(netsplitHost.remembered("reference", () =>
+      JSON.stringify(check_reference(targets, has_users, requests, accepted.ignore, has_masks))));
     if (sender._pending.length > 0) {
-      return cause === (causes.includes("recoversOnRetry") ? "recoversOnRetry" : "failsCleanly") &&
+      return cause === listed("recoversOnRetry") &&
         `${has_users ? "Request" : "Event"} ${sender._pending[0]} is retried for ever, and never succeeds.`;
     }
-    netsplitHost.remark(is_long_lived ? remarks.long_lived_process : remarks.fresh_process, String(irregularities));
-    for (const [kind, text] of JSON.parse(test_remarks)) netsplitHost.remark(kind, text);
-    const outcome = JSON.stringify(outcome_of(world));
+    netsplitHost.remark(process === "fresh" ? remarks.fresh_process : remarks.long_lived_process, String(irregularities));
+    const history = {
+      ...plain_history, ...sender.history(),
+      seen: sender._seen, is_irregular: sender._irregularities > 0, has_expiry: Boolean(redis?._is_used_after_expiry),
+    };
+    /** @type {(earlier: number, later: number) => boolean} Two events keep their order unless the loader frees them. */
+    const keeps_order = (earlier, later) => !has_users && earlier < later && !targets[later - 1].overtakes?.includes(earlier);
     // The intervals of a long-lived process move its clock further than the sender knows.
-    const clock_lead_s = is_long_lived ? rules.clock_lead_s : sender.clockLead();
-    const has_expiry = Boolean(redis?._is_used_after_expiry);
-    const history = has_users ? [sender._waited_s, sender._deliveries.map((/** @type {number} */ count) => Math.min(count, deliveries_max)), has_expiry]
-      : [sender._created, sender._irregularities > 0];
-    const found = JSON.parse(netsplitHost.remembered(JSON.stringify([history, sender._seen, clock_lead_s]) + outcome, () =>
-      JSON.stringify((has_users ? judge_requests : judge_events)(JSON.parse(outcome), sender, requests, { ...rules, clock_lead_s }, has_expiry))));
-    for (const place of found.minor ?? []) netsplitHost.remark(remarks.minor, place);
-    return (causes.includes(found.cause) ? found.cause : found.cause && "failsCleanly") === cause && found.witness;
+    const clock_lead_s = process === "fresh" ? sender.clockLead() : late_s;
+    const plain = { requests, calls, choosers: [], rules: { ...rules_of(accepted), is_result: is_response, keeps_order } };
+    const [choosers, places] = JSON.parse(netsplitHost.remembered("choices and orders", () => JSON.stringify([
+      numbers_to(targets.length).filter((number) => draws && makes_choice(number, plain)),
+      has_users ? [] : order_dependent_places(targets.length, plain),
+    ])));
+    const any_order = `events about different objects may be applied in any order, which changes ${places.join(", ")} ` +
+      "(if their order matters, give them the same field about)";
+    for (const text of [...assumptions, ...places.length > 0 ? [any_order] : []]) netsplitHost.remark(remarks.assumption, text);
+    for (const [kind, text] of notes) netsplitHost.remark(kind, text);
+    const test = { ...plain, choosers, rules: { ...plain.rules, clock_lead_s } };
+    const text = JSON.stringify([run, history, clock_lead_s]);
+    const found = JSON.parse(netsplitHost.remembered(text, () => JSON.stringify(judge(JSON.parse(text)[0], history, test))));
+    if (!found.involved.map(listed).includes(cause)) return undefined;
+    if (listed(found.cause) !== cause)
+      return netsplitHost.remark(remarks.masked_cause, cause.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
+    const retrieves = !has_users && reference_run("early", requests(numbers_to(targets.length))).retrieves;
+    const { why, values } = found.difference;
+    return { why, values, ...advice_for(found.difference, cause, sender, bodies, retrieves) };
   };
   return Object.fromEntries(causes.map((cause) => [cause, (world) => witness_of(world, cause) || undefined]));
 };

@@ -1,108 +1,92 @@
-// Compares an outcome with the reference runs that could explain it. A difference counts for the
-// simplest cause that can produce it.
-import { compare_with_references, differences, reference_for, reference_run } from "../outcomes.js";
-import { race_of } from "./provider.js";
-import { is_success } from "./sender.js";
-import { all_at_once, expiry_of_keys } from "./users.js";
+// Finds the cause of a run's most harmful difference. Each cause has probes: reference runs with only
+// that irregularity. The cause is the simplest one whose probes differ in the same place and way.
+import { reference_run } from "../outcomes.js";
+import { is_response } from "./app_outcome.js";
+import { same_second } from "./provider.js";
+import { closest_differences, event_orders, numbers_to, request_orders } from "./references.js";
+import { race_of } from "./sender.js";
 
-/** @typedef {import("../outcomes.js").Outcome} Outcome */
-/** @typedef {import("../outcomes.js").Rules} Rules */
-/** @typedef {(values: number[]) => number[][]} Requests  of a reference run; see Sender.submit */
-/** @typedef {(outcome: Outcome, sender: any, requests: Requests, rules: Rules, has_expiry: boolean) => object} Judge */
+/** @typedef {import("./app_outcome.js").Run} Run */
+/** @typedef {import("../comparison.js").Difference} Difference */
+/** @typedef {import("./references.js").Test & { calls: number[] }} Test  with the number of each request's calls */
+/**
+ * @typedef {object} History  what the sender has noted
+ * @property {{ duplicate: boolean, reordering: boolean, failure: boolean, swallowed: boolean }} seen
+ * @property {boolean} is_irregular  the sender has chosen to duplicate or to delay a request
+ * @property {number} created  the number of events, or 0 if the requests are from users
+ * @property {number} shared  the event that has the second of an earlier one, or 0
+ * @property {number} day
+ * @property {number} waited_s
+ * @property {boolean} has_expiry
+ */
 
-const mixed_orders_events_max = 5;
-export const deliveries_max = 3;  // that judge_requests tells apart
+const stalls_max = 8;
 
-/** @param {number} count */
-export const numbers_to = (count) => Array.from({ length: count }, (unused, i) => i + 1);
-
-// A handler that retrieves an object gets its current state, even if it handles the events in order.
-// These are all the ways in which Stripe can be ahead of it.
-/** @type {(event: number, created: number, count: number) => number[][]} */
-const orders_with_lead = (event, created, count) => event > count ? [[]]
-  : numbers_to(count).filter((lead) => lead >= Math.max(event, created)).flatMap((lead) =>
-    orders_with_lead(event + 1, lead, count).map((rest) => [...lead > Math.max(event, created) ? [-lead] : [], event, ...rest]));
-
-// The places that differ from those of the usual order if the requests are handled one at a time, in any of these orders.
-/** @type {(orders: number[][], usual: number[], requests: Requests, rules: Rules) => string[]} */
-const places_changed_by = (orders, usual, requests, rules) => {
-  const reference = reference_for(requests(usual));
-  return orders.flatMap((order) =>
-    differences(reference_run("early", requests(order)).places, reference, rules).map(({ place }) => place));
+/** @type {History} */
+export const plain_history = {
+  seen: { duplicate: false, reordering: false, failure: false, swallowed: false },
+  is_irregular: false, created: 0, shared: 0, day: 0, waited_s: 0, has_expiry: false,
 };
 
-/** @type {(order: number[]) => number[][]} */
-const with_one_repeated = (order) => order.map((unused, i) => [...order.slice(0, i + 1), ...order.slice(i)]);
+/** @param {Difference} difference */
+const signature_of = ({ place, column, kind }) => `${place}.${column} ${kind === "added" ? "repeated" : kind}`;
 
-// The events in order, except that one of them races with its duplicate or with the next event.
-/** @type {(all: number[]) => number[][]} */
-const orders_with_race = (all) => all.flatMap((first) => all.slice(first - 1, first + 1)
-  .map((second) => [...all.slice(0, first - 1), race_of(first, second), ...all.slice(second)]));
+/** @type {(run: Run, history: History, test: Test) => Difference[]} */
+const differences_of = (run, history, test) => closest_differences(run,
+  history.created > 0 ? event_orders(history.created, history, test) : request_orders(run, history), test);
 
-/** @type {Judge} */
-export const judge_events = (outcome, { _created: count, _seen: seen, _irregularities }, requests, rules) => {
-  const all = numbers_to(count);
-  const retrieves = reference_run("early", requests(all)).retrieves;
-  const orders = !retrieves ? [all] : count > mixed_orders_events_max ? [all, [-count, ...all]] : orders_with_lead(1, 0, count);
-  const { major, minor } = compare_with_references(outcome, orders.map(requests), rules);
-  if (major.length === 0) return { minor };
-  const repeated = seen.duplicate ? places_changed_by(with_one_repeated(all), all, requests, rules) : [];
-  const moved = all.slice(0, -1).flatMap((event) => {
-    const others = all.filter((other) => other !== event);
-    const orders = [[...others, event], [...others.slice(0, event), event, ...others.slice(event)]];
-    return seen.duplicate ? [...orders, [...all, event]] : orders;
-  });
-  const reordered = seen.reordering ? places_changed_by(moved, all, requests, rules) : [];
-  const unexplained = major.filter(({ place }) => !repeated.includes(place) && !reordered.includes(place));
-  if (unexplained.length > 0) {
-    const fault = seen.swallowed ? "reportsFailures" : seen.failure && "recoversOnRetry";
-    // A fault is not the cause where a plain race makes a difference too.
-    const raced = (fault && _irregularities > 0 ? orders_with_race(all) : []).flatMap((order) =>
-      compare_with_references(reference_run("early", requests(order)).places, orders.map(requests), rules).major.map(({ place }) => place));
-    const witness = unexplained.find(({ place }) => !raced.includes(place));
-    return fault && witness ? { cause: fault, witness } : { cause: "handlesConcurrency", witness: unexplained[0] };
-  }
-  const stale = major.find(({ place }) => !repeated.includes(place));
-  return stale ? { cause: "handlesReordering", witness: stale } : { cause: "handlesDuplicates", witness: major[0] };
+// A probe has only the events up to its last one, so all runs of a test share their probes.
+/** @type {(order: number[], test: Test) => string[]} */
+const signatures_of_probe = (order, test) => JSON.parse(netsplitHost.remembered(`probe ${order}`, () => {
+  /** @type {Run & { history: object }} */
+  const run = reference_run("early", test.requests(order));
+  for (const place of Object.keys(run.places).filter(is_response)) if (run.places[place][0].succeeded === false) delete run.places[place];
+  return JSON.stringify(differences_of(run, { ...plain_history, ...run.history }, test).map(signature_of));
+}));
+
+/** @type {(first: number, second: number, test: Test) => number[]} */
+const races_of = (first, second, { calls }) =>
+  numbers_to(Math.min(Math.max(calls[first - 1], 1), stalls_max)).map((count) => race_of(first, second, count - 1));
+
+/** @type {(run: Run, history: History, test: Test) => Record<string, () => number[][]>} */
+const probes_of = ({ deliveries }, { created, is_irregular }, test) => {
+  const all = numbers_to(deliveries.length);
+  const repeated = all.filter((number) => deliveries[number - 1] > 1);
+  const may_race = (/** @type {number} */ first, /** @type {number} */ second) => first === second
+    ? is_irregular && repeated.includes(first) : created === 0 || second === first + 1;
+  // A user's request comes after all others or before them, and an event after the earlier events.
+  const before = (/** @type {number} */ number) => created > 0 ? [numbers_to(number - 1)] : [[], all.filter((other) => other !== number)];
+  return {
+    handlesDuplicates: () => repeated.flatMap((number) => before(number).map((others) => [...others, number, number])),
+    handlesReordering: () => all.flatMap((last) => numbers_to(last - 1).flatMap((late) => [
+      [...numbers_to(last).filter((other) => other !== late), late], ...repeated.includes(late) ? [[...numbers_to(last), late]] : [],
+    ])),
+    handlesConcurrency: () => all.flatMap((first) => all.filter((second) => may_race(first, second))
+      .flatMap((second) => races_of(first, second, test).map((race) => [...before(first)[0], race]))),
+  };
 };
 
-// Every order of the requests, with each unsuccessful one either made or left out.
-/** @type {(numbers: number[], successes: number[]) => number[][]} */
-const orders_of = (numbers, successes) => [
-  ...numbers.flatMap((first) => orders_of(numbers.filter((other) => other !== first), successes).map((rest) => [first, ...rest])),
-  ...numbers.some((number) => successes.includes(number)) ? [] : [[]],
-];
-
-// The places that differ from any order, if sending all requests at once has an outcome that no order has.
-/** @type {(all: number[], requests: Requests, rules: Rules) => string[]} */
-const places_changed_by_race = (all, requests, rules) => {
-  /** @type {Outcome} */
-  const race = reference_run("early", requests([all_at_once])).places;
-  const successes = all.filter((number) => race[`request ${number}`][0].succeeded);
-  for (const number of all) if (!successes.includes(number)) delete race[`request ${number}`];
-  const by_order = orders_of(all, successes).map((order) => differences(race, reference_for(requests(order)), rules));
-  return by_order.some((found) => found.length === 0) ? [] : by_order.flat().map(({ place }) => place);
-};
-
-/** @type {Judge} */
-export const judge_requests = (outcome, { responses, _seen: seen, _waited_s, _deliveries }, requests, rules, has_expiry) => {
-  const all = Object.keys(responses).map(Number);
-  const successes = all.filter((number) => is_success(responses[number]));
-  const orders = orders_of(all, successes);
-  // If time has passed in the run, it may also pass between the requests of a reference run.
-  const wait = [...has_expiry ? [expiry_of_keys] : [], ..._waited_s > 0 ? [-_waited_s] : []];
-  const slow_orders = wait.length > 0 ? orders.map((order) => order.flatMap((number, i) => i > 0 ? [...wait, number] : [number])) : [];
-  const { major, minor } = compare_with_references(outcome, [...orders, ...slow_orders].map(requests), rules);
-  if (major.length === 0) return { minor };
-  // A duplicate is the cause if it gives the same outcome without any overlap or fault.
-  const repeated = all.flatMap((number) => Array(Math.min(_deliveries[number - 1], deliveries_max) - 1).fill(number));
-  const with_duplicates = orders.flatMap((order) => numbers_to(repeated.length).map((count) => [...order, ...repeated.slice(0, count)]));
-  if (repeated.length > 0 && compare_with_references(outcome, with_duplicates.map(requests), rules).major.length === 0)
-    return { cause: "handlesDuplicates", witness: major[0] };
-  // A fault is not the cause where a plain race makes a difference too.
-  const raced = seen.swallowed || seen.failure ? places_changed_by_race(all, requests, rules) : [];
-  const unexplained = major.find(({ place }) => !raced.includes(place));
-  if (!unexplained) return { cause: "handlesConcurrency", witness: major[0] };
-  const failure = successes.length < all.length ? "failsCleanly" : "recoversOnRetry";
-  return { cause: seen.swallowed ? "reportsFailures" : seen.failure ? failure : "handlesConcurrency", witness: unexplained };
+// `involved` has the causes whose conditions the run meets. The difference may hide theirs.
+/** @type {(run: Run, history: History, test: Test) => { difference?: Difference, cause?: string, involved: string[] }} */
+export const judge = (run, history, test) => {
+  // The property starts again for each probe that is missing, and must not repeat this comparison.
+  const [difference] = JSON.parse(netsplitHost.remembered(JSON.stringify([run, { ...history, seen: null }, test.rules.clock_lead_s]),
+    () => JSON.stringify(differences_of(run, history, test).slice(0, 1))));
+  if (!difference) return { involved: [] };
+  const { seen, shared, created } = history;
+  const has_given_up = created === 0 && run.successes.length < run.deliveries.length;
+  const involved = Object.entries({
+    handlesDuplicates: seen.duplicate,
+    handlesReordering: seen.reordering || shared > 0,
+    handlesConcurrency: true,
+    reportsFailures: seen.swallowed,
+    [has_given_up ? "failsCleanly" : "recoversOnRetry"]: seen.failure,
+  }).filter(([, applies]) => applies).map(([cause]) => cause);
+  const probes = probes_of(run, history, test);
+  const fault = involved.find((cause) => !(cause in probes));
+  const is_shown_by = (/** @type {number[]} */ order) => signatures_of_probe(order, test).includes(signature_of(difference));
+  if (shared > 0 && is_shown_by([same_second(shared), ...numbers_to(shared)])) return { difference, cause: "handlesReordering", involved };
+  // Without a fault, only a race is left, so its many probes are not needed.
+  const cause = involved.find((one) => (one === "handlesConcurrency" && !fault) || probes[one]?.().some(is_shown_by));
+  return { difference, cause: cause ?? fault, involved };
 };

@@ -2,10 +2,10 @@
 // options, and has put all that concerns the project's code into the bundle (cli/loader).
 import { design } from "netsplit/parts";
 import { app_properties } from "./app_properties.js";
-import { App, LongLivedApp } from "./process_node.js";
+import { App } from "./process_node.js";
 import { Provider, event_distance_us } from "./provider.js";
 import { Redis } from "./redis.js";
-import { Service } from "./sender.js";
+import { Service } from "./service.js";
 import { SqlDatabase } from "./sql_database.js";
 import { Users } from "./users.js";
 
@@ -26,18 +26,23 @@ const named = (role, name) => Object.defineProperty(role, "name", { value: name 
  * @param {string[]} causes
  * @param {number} distance_us  between two requests
  */
-const test_of = ({ process, ignore = [], strict = [], irregularities, isolation, faultModel, longestFault }, name, role, causes, distance_us) => {
+const test_of = (options, name, role, causes, distance_us) => {
+  const { process, ignore = [], mayRepeat, failures = [], irregularities, isolation, faultModel, longestFault } = options;
   const { targets, stripe, database, redis } = project;
-  const is_long_lived = process === "long-lived";
-  const app = Object.defineProperty(named(is_long_lived ? LongLivedApp : App, "App"), "projectCalls", { value: project.calls });
-  const sender = role.with({ ...role.options, targets, ignore, strict, irregularities });
-  Object.defineProperty(sender, "builtInProperties", { value: app_properties(name, causes, { ignore, strict }, is_long_lived) });
+  const app = named(class extends App { static isLongLived = process === "long-lived"; }, "App");
+  Object.defineProperty(app, "projectCalls", { value: project.calls });
+  // `verify` also tries a shared process, unless the test states the option.
+  const stated = { ...role.options, targets, ignore, failures, irregularities, process,
+    serverErrors: Boolean(project.has_http_calls && (!faultModel || faultModel.loss)) };
+  if (process === undefined) delete stated.process;
+  const sender = role.with(stated);
+  Object.defineProperty(sender, "builtInProperties", { value: app_properties(name, causes, { ignore, mayRepeat, failures }, project) });
   return design({
     [name]: sender,
     app,
     ...database && { db: SqlDatabase.with({ ...database, ...isolation && { isolation } }) },
     ...redis && { redis: Redis.with(redis) },
-    ...stripe && name !== "stripe" && { stripe: stripe_role() },
+    ...stripe && name !== "stripe" && { stripe: named(Provider.with({ ...Provider.options, summaries: stripe }), "Stripe") },
     ...project.has_services && { services: Service.with(Service.options) },
   }, {
     script: targets.map((/** @type {unknown} */ target, /** @type {number} */ i) =>
@@ -48,11 +53,9 @@ const test_of = ({ process, ignore = [], strict = [], irregularities, isolation,
   });
 };
 
-const stripe_role = () => named(Provider.with({ ...Provider.options, summaries: project.stripe }), "Stripe");
-
 /** @param {Record<string, any>} options */
 export const webhook = (options) => test_of({ irregularities: 1, ...options },
-  project.is_from_stripe ? "stripe" : "provider", project.is_from_stripe ? stripe_role() : Provider,
+  project.is_from_stripe ? "stripe" : "provider", project.is_from_stripe ? named(Provider.with({ summaries: project.stripe }), "Stripe") : Provider,
   ["handlesDuplicates", "handlesReordering", "handlesConcurrency", "reportsFailures", "recoversOnRetry"], event_distance_us);
 
 /** @param {Record<string, any>} options */

@@ -1,25 +1,36 @@
 // The node that runs a project's code. It passes events to the process, and carries out the commands
 // that come back; cli/loader/runtime/host.js describes both.
+import { server_errors } from "./service.js";
 
 /** @typedef {Record<string, any>} Fields */
 /**
  * @typedef {object} Process
  * @property {boolean} is_fresh  it serves only one request
- * @property {string[]} events  all that it has received, which are its whole state
- * @property {Map<number, object>} timers
- * @property {Map<number, number>} transactions  the database's id for each call that began one
+ * @property {string[]} _events  all that it has received, which are its whole state
+ * @property {Map<number, object>} _timers
+ * @property {Map<number, number>} _transactions  the database's id for each call that began one
+ * @property {boolean} _may_fail  one more call may meet a server error
+ * @property {number} _stall  the number of calls after which a reference run stalls the process, or -1
  * @property {(request: number, response: Fields) => void} respond
  */
 
 const call_timeout = "5s";
 // A client may retry for as long as the network is slow. A platform ends such a request, as a crash would.
 const timeouts_max = 5;
+const stall_ms = 4000;
 
 // The process never sees the id of a transaction, so the model checker can rename those ids.
 /** @type {(ctx: Context, process: Process, command: Fields) => void} */
-const send = (ctx, process, { call, to, message, fields, transaction }) => {
-  const scope = transaction === undefined ? {} : { tx: process.transactions.get(transaction) };
-  if (message === "Commit" || message === "Rollback") process.transactions.delete(transaction);
+const send = (ctx, process, command) => {
+  if (process._stall >= 0 && process._stall-- === 0) return void setTimeout(() => send(ctx, process, command), stall_ms);
+  const { call, to, message, transaction, is_http } = command;
+  const fields = { ...command.fields };
+  if (is_http && process._may_fail && ctx.chance("10%")) {
+    process._may_fail = false;
+    fields._error = server_errors[ctx.choose(message === "Perform" ? server_errors.length : server_errors.length - 1)];
+  }
+  const scope = transaction === undefined ? {} : { tx: process._transactions.get(transaction) };
+  if (message === "Commit" || message === "Rollback") process._transactions.delete(transaction);
   await_response(ctx, process, call, message === "Begin",
     ctx.call(to, message, { ...fields, ...scope }, { timeout: call_timeout }));
 };
@@ -28,54 +39,45 @@ const send = (ctx, process, { call, to, message, fields, transaction }) => {
 /** @type {(ctx: Context, process: Process, call: number, begins: boolean, response: Promise<any>) => void} */
 const await_response = (ctx, process, call, begins, response) => {
   response.then((result) => {
-    if (begins) process.transactions.set(call, result);
+    if (begins) process._transactions.set(call, result);
     feed(ctx, process, { call, result: begins ? null : result });
   }, ({ code }) => feed(ctx, process, { call, failure: code }));
 };
 
 /** @type {(ctx: Context, process: Process, timer: number, delay_ms: number) => void} */
 const set_timer = (ctx, process, timer, delay_ms) => {
-  process.timers.set(timer, setTimeout(() => {
-    process.timers.delete(timer);
+  process._timers.set(timer, setTimeout(() => {
+    process._timers.delete(timer);
     feed(ctx, process, { timer });
   }, delay_ms));
 };
 
 /** @type {(ctx: Context, process: Process, event: Fields) => void} */
 const feed = (ctx, process, event) => {
-  if (process.is_fresh && process.events.filter((text) => text.endsWith('"timeout"}')).length === timeouts_max) {
-    for (const timer of process.timers.values()) clearTimeout(timer);
+  if (process.is_fresh && process._events.filter((text) => text.endsWith('"timeout"}')).length === timeouts_max) {
+    for (const timer of process._timers.values()) clearTimeout(timer);
     return process.respond(0, { status: 504, _disturbed: [""] });
   }
-  process.events.push(JSON.stringify(event));
-  for (const command of JSON.parse(netsplitHost.runProcess(process.events))) {
+  process._events.push(JSON.stringify(event));
+  for (const command of JSON.parse(netsplitHost.runProcess(process._events))) {
     if ("refusal" in command) netsplitHost.refuse(command.refusal);
     else if ("log" in command) console.log(command.log);
     else if ("call" in command) send(ctx, process, command);
     else if ("timer" in command) set_timer(ctx, process, command.timer, command.delay_ms);
     else if ("respond" in command) process.respond(command.respond, command.response);
     else {
-      clearTimeout(process.timers.get(command.cancel));
-      process.timers.delete(command.cancel);
+      clearTimeout(process._timers.get(command.cancel));
+      process._timers.delete(command.cancel);
     }
   }
 };
 
-/** @type {(request: Fields, id: number) => Fields} */
-const request_event = ({ number, now, seed, _explains }, id) =>
-  ({ request: id, number, now, seed, explains: _explains });
-
-// Each request gets a fresh heap. The node has no fields, so the model checker can prove it.
-export class App {
-  static shape = "server";
-
-  /** @type {OnCall} */
-  Request(ctx, from, request) {
-    const { promise, process } = fresh_process();
-    feed(ctx, process, request_event(request, 0));
-    return promise;
-  }
-}
+/** @type {(ctx: Context, process: Process, request: Fields, id: number) => void} */
+const begin = (ctx, process, { number, now, seed, day, shift, _explains, _may_fail, _stall }, id) => {
+  if (_may_fail) process._may_fail = true;
+  if (_stall) process._stall = _stall;
+  feed(ctx, process, { request: id, number, now, seed, explains: _explains, day, shift });
+};
 
 const fresh_process = () => {
   /** @type {(response: Fields) => void} */
@@ -83,32 +85,47 @@ const fresh_process = () => {
   const promise = new Promise((settle) => { resolve = settle; });
   /** @type {Process} */
   const process = {
-    is_fresh: true, events: [], timers: new Map(), transactions: new Map(), respond: (request, response) => resolve(response),
+    is_fresh: true, _may_fail: false, _stall: -1, _events: [], _timers: new Map(), _transactions: new Map(),
+    respond: (request, response) => resolve(response),
   };
   return { promise, process };
 };
 
-// One process serves all requests until the node crashes.
-export class LongLivedApp {
+// If each request gets a fresh heap, the node's fields never change, so the model checker can prove it.
+// Otherwise the node itself is the process, and serves all requests until it crashes.
+export class App {
   static shape = "server";
+  static isLongLived = false;
 
   is_fresh = false;
-  /** @type {string[]} */
-  events = [];
-  timers = new Map();
-  transactions = new Map();
-  responses = new Map();
+  _may_fail = false;
+  _stall = -1;
+  // An object in a field would rule out the model checker's reductions, even if it never changed.
+  /** @type {any} */ _events = null;
+  /** @type {any} */ _timers = null;
+  /** @type {any} */ _transactions = null;
+  /** @type {any} */ _responses = null;
 
   /** @type {Process["respond"]} */
-  respond(request, response) { this.responses.set(request, response); }
+  respond(request, response) { this._responses.set(request, response); }
 
   /** @type {OnCall} */
-  async Request(ctx, from, request) {
-    const number = this.events.length;
-    feed(ctx, this, request_event(request, number));
-    await ctx.until(() => this.responses.has(number));
-    const response = this.responses.get(number);
-    this.responses.delete(number);
-    return response;
+  Request(ctx, from, fields) {
+    const request = { ...fields };  // a copy may lack a field without a warning
+    if (request._shares || /** @type {typeof App} */ (this.constructor).isLongLived) return serve_shared(ctx, this, request);
+    const { promise, process } = fresh_process();
+    begin(ctx, process, request, 0);
+    return promise;
   }
 }
+
+/** @type {(ctx: Context, app: App, request: Fields) => Promise<Fields>} */
+const serve_shared = async (ctx, app, request) => {
+  if (app._events === null) Object.assign(app, { _events: [], _timers: new Map(), _transactions: new Map(), _responses: new Map() });
+  const number = app._events.length;
+  begin(ctx, app, request, number);
+  await ctx.until(() => app._responses.has(number));
+  const response = app._responses.get(number);
+  app._responses.delete(number);
+  return response;
+};

@@ -1,22 +1,30 @@
 // The provider of webhooks: it creates the test's events in order, and retries each until it is
 // acknowledged. As Stripe, it also answers requests to the API, whose objects are in
 // cli/loader/stripe_model.mjs.
-import { Sender, start_s } from "./sender.js";
+import { late_s, other_serials_min } from "../generated_values.js";
+import { Sender, is_disturbed, number_of, start_s } from "./sender.js";
 
 export const event_distance_us = 5_000_000;
 const clock_hours_max = 10;
-const race_base = 100;
 
-// In a reference run, this value delivers two events at once. They may be the same event.
-/** @type {(first: number, second: number) => number} */
-export const race_of = (first, second) => -(race_base * first + second);
+// In a reference run, these values give an event the second of an earlier one, begin the day of the last
+// retries, and move the dates of the events with the clock. Other negative values only create the
+// events up to that number.
+export const same_second = (/** @type {number} */ number) => -50 - number;
+export const next_day = -98;
+export const moving_dates = -99;
 
 export class Provider extends Sender {
   static options = { ...Sender.options, summaries: [] };
+  // Stripe retries for three days, and may forget an idempotency key after one.
+  static lastRetryDelay = 25 * 3600;
 
   _created = 0;
   _is_finished = false;  // the run ends with this prefix of the events
   _hours = 0;
+  _day = 0;
+  _shared = 0;  // the event that has the second of an earlier one
+  _dates_move = false;
   _was_asked = false;
 
   /** @param {Context} ctx */
@@ -25,6 +33,7 @@ export class Provider extends Sender {
     if (this._is_finished || this._created === targets.length) return;
     const number = ++this._created;
     const later = targets.length - number;
+    if (this._shared === 0 && targets[number - 1].sharedShift && ctx.chance("25%")) this._shared = number;
     // A final cancellation would hide a lost upgrade, so each prefix of the events is checked.
     this._is_finished = later === 0 || ctx.chance("10%");
     if (this._irregularities === irregularities || !ctx.chance("25%")) return void this.send(ctx, number, 0);
@@ -38,47 +47,75 @@ export class Provider extends Sender {
     if (duplicate_delay !== undefined) this.send(ctx, number, duplicate_delay * event_distance_us, true);
   }
 
-  // A negative value that is no race only creates the events up to that number.
   /** @type {Sender["prepareReference"]} */
-  async prepareReference(ctx, value) {
-    const [first, second] = [Math.trunc(Math.abs(value) / race_base), Math.abs(value) % race_base];
-    this._created = Math.max(this._created, second);
-    if (first > 0) await Promise.all([this.request(ctx, first), this.request(ctx, second)]);
+  prepareReference(ctx, value) {
+    if (value === moving_dates) this._dates_move = true;
+    else if (value === next_day) this._day = 1;
+    else if (value < same_second(0)) this._shared = same_second(0) - value;
+    else this._created = Math.max(this._created, -value);
   }
 
   /** @param {number} number */
   creationTime(number) { return this.options.targets[number - 1].created ?? start_s + 60 * number; }
 
-  /** @type {Sender["clockMs"]} */
-  clockMs(number, delivery) {
-    return 1000 * (this.creationTime(this._created) + number + 3600 * this._hours) + 100 * Math.min(delivery, 9);
+  /** @type {Sender["timeOf"]} */
+  timeOf(number, delivery) {
+    const waited_s = 3600 * this._hours + Provider.lastRetryDelay * this._day;
+    const shift = number === this._shared ? this.options.targets[number - 1].sharedShift
+      : this._dates_move && netsplitHost.referenceRun === "late" && late_s;
+    const now = 1000 * (this.creationTime(this._created) + number + waited_s) + 100 * Math.min(delivery, 9);
+    return { now, ...this._day > 0 && { day: this._day }, ...shift && { shift } };
   }
 
-  noteWait() { this._hours = Math.min(this._hours + 1, clock_hours_max); }
+  /** @type {Sender["noteWait"]} */
+  noteWait(waited_s, is_last) {
+    if (is_last) this._day = 1;
+    else this._hours = Math.min(this._hours + 1, clock_hours_max);
+  }
+
+  history() { return { created: this._created, shared: this._shared, day: this._day }; }
 
   // An event is out of order if it follows a newer one, or is still on its way when that is created.
   /** @type {Sender["request"]} */
-  request(ctx, number, remark) {
+  request(ctx, value, remark, calls_before_stall) {
+    const number = number_of(value);
+    this._created = Math.max(this._created, number);
     this._seen.reordering ||= number < this._deliveries.length;
-    return super.request(ctx, number, remark);
+    return super.request(ctx, value, remark || (number === this._shared ? "same second" : ""), calls_before_stall);
   }
 
   /** @type {Sender["retries"]} */
   retries(number, response, is_retry) {
-    this._seen.reordering ||= number < this._created && response._disturbed.length === 0;
+    this._seen.reordering ||= number < this._created && !is_disturbed(response);
     return super.retries(number, response, is_retry);
   }
 
   // By how many seconds a handler's clock can differ from that in a reference run. The margin is for its timers.
   clockLead() { return this.creationTime(this.options.targets.length) - this.creationTime(1) + 3600 * this._hours + 120; }
 
-  // The process has the objects as they are after each event, and needs only the number, and the
-  // handler's own updates.
   /** @type {OnMessage} */
-  Get(ctx, from, { id }) {
+  Get(ctx, from, fields) {
+    const { id, _all, _error } = { ...fields };
+    if (_error) throw new Failure(_error);
     if (netsplitHost.referenceRun) this._was_asked = true;
-    const _version = Math.max(Math.min(this._created, this.options.summaries.length), 1);
-    const _updates = this.effects.filter(({ action }) => id !== "" && action.includes(`/${id}`)).map((effect) => [effect.action, effect.id]);
-    return { ...this.options.summaries[_version - 1][id], _version, _updates };
+    const account = this.account(this.effects.filter(({ action }) => _all || (id !== "" && action.includes(`/${id}`))));
+    return { ...this.options.summaries[account._version - 1][id], ...account };
+  }
+
+  /** @type {OnCall} */
+  async Perform(ctx, from, fields) {
+    const count = await this.record(ctx, { ...fields });
+    return "_all" in fields ? this.account(this.effects.slice(0, count)) : undefined;
+  }
+
+  // The process has the objects as they are after each event, and needs only the number of the latest
+  // event, and the handler's own requests. It numbers the objects that those create from `_serial`.
+  /** @param {{ action: string, id: string }[]} effects */
+  account(effects) {
+    return {
+      _version: Math.max(Math.min(this._created, this.options.summaries.length), 1),
+      _updates: effects.map(({ action, id }) => [action, id]),
+      ...netsplitHost.referenceRun === "other" && { _serial: 9 * other_serials_min },
+    };
   }
 }

@@ -1,6 +1,7 @@
 // The Cache part with the commands of Redis. cli/loader/runtime/redis_commands.js has checked their
 // names and the number of their arguments. A reply is a string, a number, null, a list or { error }.
 import { Cache } from "../cache.js";
+import { with_replaced_words } from "./app_outcome.js";
 
 /** @typedef {(redis: Redis, ctx: Context, given: string[]) => unknown} Command */
 
@@ -19,7 +20,6 @@ const lifetime_ms = (command, text, unit_ms) => integer(text) > 0 ? integer(text
 const increment = (sign) => (redis, ctx, [key, by = "1"]) => {
   const sum = sign * integer(by) + integer(redis.value(key) ?? "0");
   redis.store(ctx, key, String(sum));
-  redis._counters.add(key);
   return sum;
 };
 
@@ -50,7 +50,9 @@ const set = (redis, ctx, [key, value, ...words]) => {
   const ttl_ms = unit ? lifetime_ms("set", time, unit === "EX" ? 1000 : 1) : undefined;
   const old = redis.value(key);
   if (has(old === null ? "XX" : "NX")) return has("GET") ? old : null;
+  redis._former = with_replaced_words(redis._former, old, value);
   redis.store(ctx, key, value);
+  if (has("NX")) redis._claims.add(key);
   if (!has("KEEPTTL")) redis.expireIn(ctx, key, ttl_ms);
   return has("GET") ? old : "OK";
 };
@@ -58,11 +60,7 @@ const set = (redis, ctx, [key, value, ...words]) => {
 /** @type {Command} */
 const remove = (redis, ctx, keys) => {
   const present = [...new Set(keys)].filter((key) => redis.entries.has(key));
-  for (const key of present) {
-    redis.remove(ctx, key);
-    redis._counters.delete(key);
-    redis._lasting.delete(key);
-  }
+  for (const key of present) redis.remove(ctx, key);
   return present.length;
 };
 
@@ -98,6 +96,9 @@ export class Redis extends Cache {
   // Reading the clock prevents a proof, so deadlines are kept only for code that asks for them.
   static options = { ...Cache.options, readsTtl: false };
 
+  /** @type {(link: Link) => any} Only a reference run of ./users.js has a handle. */
+  static connect(link) { return { expireAll: () => link.call("ExpireAll", {}, { timeout: "1s" }) }; }
+
   /** @type {Map<string, number>} Only a key that has been watched has a version. */
   _versions = new Map();
   /** @type {Map<string, number>} */
@@ -105,10 +106,10 @@ export class Redis extends Cache {
   // A run ends only after all keys have expired, so their last values are kept for the comparison.
   /** @type {Map<string, string>} */
   _expired = new Map();
-  /** @type {Set<string>} */
-  _counters = new Set();
-  /** @type {Set<string>} The keys that live longer than a day, and so outlast any run. */
-  _lasting = new Set();
+  /** @type {Set<string>} The keys whose latest value was set with NX, as that of a lock is. */
+  _claims = new Set();
+  /** @type {string[]} */
+  _former = [];
   _is_used_after_expiry = false;
 
   /** @type {OnRequest} */
@@ -145,14 +146,14 @@ export class Redis extends Cache {
     this.noteChange(key);
     const is_lasting = Number(ttl_ms) > day_ms;
     this.setExpiry(ctx, key, ttl_ms === undefined || is_lasting ? undefined : `${ttl_ms}ms`);
-    if (is_lasting) for (const keys of [this._lasting, this._expiring]) keys.add(key);
-    else this._lasting.delete(key);
+    if (is_lasting) this._expiring.add(key);  // such a key outlasts any run
     if (ttl_ms !== undefined && this.options.readsTtl) this._deadlines.set(key, Date.now() + ttl_ms);
   }
 
   /** @type {Cache["store"]} */
   store(ctx, key, value) {
     this.noteChange(key);
+    this._claims.delete(key);
     this.entries.set(key, value);
   }
 
@@ -163,12 +164,12 @@ export class Redis extends Cache {
     super.remove(ctx, key);
   }
 
-  // A key that expires is usually a lock, a rate limit or a cached copy, unless it is a lasting counter.
-  outcome() {
-    const all = [...new Map([...this._expired, ...this.entries])].map(([id, value]) => ({ id, value }));
-    const is_data = (/** @type {{ id: string }} */ { id }) =>
-      (this.entries.has(id) && !this.expires(id)) || (this._counters.has(id) && this._lasting.has(id));
-    return { redis: all.filter(is_data), "redis.expiring": all.filter((entry) => !is_data(entry)) };
+  // No code can release its lock after a crash, so a lock that has expired instead is no difference.
+  records() {
+    return [...new Map([...this._expired, ...this.entries])].map(([id, value]) => {
+      const has_expired = !this.entries.has(id);
+      return { id, value, expires: has_expired || this.expires(id), "#": { is_optional: has_expired && this._claims.has(id) } };
+    });
   }
 
   /** @param {string} key */

@@ -2,8 +2,8 @@
 //
 // A handler's clock is the time that comes with its request. A sender advances that time with each
 // retry, and so no run reads the simulator's clock, which would prevent a proof.
-import { Api } from "../api.js";
-import { rules_of } from "../outcomes.js";
+import { is_listed } from "../outcomes.js";
+import { Service } from "./service.js";
 
 export const start_s = 1_767_225_600;  // usual_start_date_ms in core/run/setup.h
 const retry_delay_s = 30;
@@ -11,37 +11,38 @@ const retry_delay_s_max = 4 * 3600;
 // A sender gives up only on a request that is rejected this often without a fault. Each of these
 // rejections makes it wait ten times as long, so that a lock of a crashed request can expire.
 const rejections_max = 4;
-// The handler's clock in an ordinary run lies between these two; see ../outcomes.js.
+// The handler's clock in an ordinary run lies between these two; see ../generated_values.js.
 const clock_offsets_ms = { early: 1000, other: 1000, late: 2111 + 12 * 3_600_000, ordinary: 10_000 };
 
+// A reference run is a list of integers. This one is a request with the random numbers of a delivery.
+/** @type {(number: number, delivery: number) => number} */
+export const delivery_of = (number, delivery) => number + 100 * (delivery - 1);
+/** @param {number} value */
+export const number_of = (value) => value % 100;
+
+// This one is a race. The requests start together, or else the first one stalls after that many
+// calls, while the second one runs. A subclass gives a meaning to the other negative values.
+const races_from = 10_000_000;
+/** @type {(first: number, second: number, calls: number) => number} */
+export const race_of = (first, second, calls) => -(races_from + 10_000 * calls + 100 * first + second);
+
 // Some endpoints refuse a request with the status 200.
-/** @param {{ status: number, body?: string }} [response] */
-export const is_success = ({ status, body = "" } = { status: 0 }) =>
-  status >= 200 && status < 400 && !/^false$|^\{([^{}]*,)?"(ok|success)":false/.test(body);
+/** @param {{ status: number, body?: string, failed?: boolean }} [response] */
+export const is_success = ({ status, body = "", failed } = { status: 0 }) =>
+  status >= 200 && status < 400 && !failed && !/^false$|^\{([^{}]*,)?"(ok|success)":false/.test(body);
 
-// Records the calls that the process makes to another service as effects.
-export class Service extends Api {
-  static reductions = { reads: ["Get", "Read"] };
-
-  /** @type {OnCall} */
-  async Perform(ctx, from, { action, id, idempotencyKey }) { await this.perform(ctx, idempotencyKey, { action, id }); }
-
-  // The process has the response, so this call can only fail.
-  /** @type {OnRequest} */
-  Read() { return null; }
-
-  // The call itself shows its arguments, so an explanation only counts the effects.
-  /** @type {typeof Api.publicState} */
-  static publicState(service) {
-    return Object.fromEntries(service.effects.map((/** @type {any} */ { action }) => [`calls of ${action}`, service.done(action).length]));
-  }
-}
+/** @param {{ _disturbed: string[], _retried?: boolean }} response */
+export const is_disturbed = (response) => response._disturbed.length > 0 || Boolean(response._retried);
 
 export class Sender extends Service {
   static shape = "client";
-  static options = { ...Api.options, targets: [], irregularities: 1, ignore: [], strict: [] };
+  static options = {
+    ...Service.options, targets: [], irregularities: 1, ignore: [], failures: [], serverErrors: false, process: "fresh",
+  };
   static requests = { submit: { value: 1 } };
   static responseTimeout = "20s";
+  // After the last rejection, the sender waits this long for one more attempt; 0 if it makes none.
+  static lastRetryDelay = 0;
 
   _irregularities = 0;
   /** @type {number[]} The number of deliveries of each request. */
@@ -50,6 +51,8 @@ export class Sender extends Service {
   _pending = [];
   // What has happened in the run, from which causes.js derives a cause.
   _seen = { duplicate: false, reordering: false, failure: false, swallowed: false };
+  /** @type {number[][]} Each successful delivery that has drawn a random number, and how many had been sent. */
+  _acknowledged = [];
   /** @type {any[]} Only a reference run keeps the responses, and takes turns. */
   _responses = [];
   _turns = { given: 0, ended: 0 };
@@ -59,18 +62,24 @@ export class Sender extends Service {
     if (!netsplitHost.referenceRun) return this.begin(ctx, value);
     const turn = this._turns.given++;
     await ctx.until(() => this._turns.ended === turn);
-    await this.prepareReference(ctx, value);
-    if (value > 0) this._responses.push({ number: value, ...await this.request(ctx, value) });
+    if (value > 0) this._responses.push({ number: number_of(value), ...await this.request(ctx, value) });
+    else if (value > -races_from) await this.prepareReference(ctx, value);
+    else {
+      const [calls, first, second] = [10_000, 100, 1].map((unit) => Math.floor((-value - races_from) / unit) % 100);
+      const stalled = this.request(ctx, first, "", calls);
+      if (calls > 0) await ctx.sleep("1s");
+      await Promise.all([stalled, this.request(ctx, second)]);
+    }
     this._turns.ended += 1;
   }
 
   /** @type {(ctx: Context, value: number) => void} Starts the deliveries of a request. */
   begin() {}
-  /** @type {(ctx: Context, value: number) => void | Promise<void>} A negative value is no request, and only calls this. */
+  /** @type {(ctx: Context, value: number) => void | Promise<void>} */
   prepareReference() {}
-  /** @type {(number: number, delivery: number) => number} */
-  clockMs() { return 1000 * start_s; }
-  /** @type {(waited_s: number) => void} A request has waited this long for its retries. */
+  /** @type {(number: number, delivery: number) => { now: number, day?: number, shift?: number }} */
+  timeOf() { return { now: 1000 * start_s }; }
+  /** @type {(waited_s: number, is_last: boolean) => void} A request has waited this long for its retries. */
   noteWait() {}
   /** @type {(number: number, response: any, is_retry: boolean) => boolean} */
   retries(number, { status }) { return status < 200 || status >= 300; }
@@ -83,13 +92,16 @@ export class Sender extends Service {
       const result = await this.attempt(ctx, number, is_duplicate ? "duplicate" : delay_us > 0 ? "late" : "", waited_s > 0);
       // Each attempt runs the project's code again, so a long outage must not cause many.
       const backoff = 2 ** Math.max(this._deliveries[number - 1] - 4, 0);
-      const delay_s = Math.min(retry_delay_s * Math.max(10 ** rejections, backoff), retry_delay_s_max);
+      const usual_s = Math.min(retry_delay_s * Math.max(10 ** rejections, backoff), retry_delay_s_max);
       // A request may rightly be rejected until an earlier one has been handled.
-      if (result === "rejected" && this._pending[0] === number) rejections += 1;
-      if (result === "ended" || is_duplicate || rejections === rejections_max) break;
+      const counts = result === "rejected" && this._pending[0] === number;
+      if (counts) rejections += 1;
+      const is_last = counts && rejections === rejections_max;
+      const delay_s = is_last ? /** @type {typeof Sender} */ (this.constructor).lastRetryDelay : usual_s;
+      if (result === "ended" || is_duplicate || rejections > rejections_max || delay_s === 0) break;
       await ctx.sleep(`${delay_s}s`);
       waited_s = Math.min(waited_s + delay_s, retry_delay_s * 10 ** rejections * 2);
-      this.noteWait(waited_s);
+      this.noteWait(waited_s, is_last);
     }
     this._pending.splice(this._pending.indexOf(number), 1);
   }
@@ -97,27 +109,40 @@ export class Sender extends Service {
   /** @type {(ctx: Context, number: number, remark: string, is_retry: boolean) => Promise<"ended" | "rejected" | "failed">} */
   async attempt(ctx, number, remark, is_retry) {
     const response = await this.request(ctx, number, remark);
-    const { is_harmless } = rules_of(this.options);
-    if (!is_success(response)) this._seen.failure ||= response._disturbed.length > 0;
-    else this._seen.swallowed ||= response._disturbed.some((/** @type {string} */ action) => !is_harmless(`${action}()`));
+    const matters = (/** @type {string} */ action) => !is_listed(this.options.ignore, `${action}()`);
+    this._seen.failure ||= is_success(response) ? Boolean(response._retried) : is_disturbed(response);
+    this._seen.swallowed ||= is_success(response) && response._disturbed.some(matters);
     if (!this.retries(number, response, is_retry)) return "ended";
-    return response._disturbed.length > 0 ? "failed" : "rejected";
+    return is_disturbed(response) ? "failed" : "rejected";
   }
 
-  /** @type {(ctx: Context, number: number, remark?: string) => Promise<any>} */
-  request(ctx, number, remark = "") {
-    const { callee, label } = this.options.targets[number - 1];
+  /** @type {(ctx: Context, value: number, remark?: string, calls_before_stall?: number) => Promise<any>} */
+  async request(ctx, value, remark = "", calls_before_stall = 0) {
+    const number = number_of(value);
+    const { targets, serverErrors, process } = this.options;
+    const { callee, label } = targets[number - 1];
     while (this._deliveries.length < number) this._deliveries.push(0);
-    const delivery = ++this._deliveries[number - 1];
-    this._seen.duplicate ||= delivery > 1;
+    const count = ++this._deliveries[number - 1];
+    const delivery = count + Math.floor(value / 100);
+    this._seen.duplicate ||= count > 1;
+    if (process === "fresh") noteSimplification("fresh heap");
     const variant = netsplitHost.referenceRun;
-    return ctx.call(ctx.handlersOf("Request")[0][0], "Request", {
+    const { now, ...dates } = this.timeOf(number, count);
+    const response = await ctx.call(ctx.handlersOf("Request")[0][0], "Request", {
       number,
-      now: this.clockMs(number, delivery) + clock_offsets_ms[variant ?? "ordinary"],
+      now: now + clock_offsets_ms[variant ?? "ordinary"],
+      ...dates,
       seed: 1000 * delivery + number + (variant === "other" ? 500 : 0),
       _explains: variant !== null,
-      "_#as": [callee, [label, remark !== "duplicate" && delivery > 1 ? "retry" : remark].filter(Boolean).join(", ")],
+      ...process === "shared" && { _shares: true },
+      ...serverErrors && count === 1 && { _may_fail: true },
+      ...calls_before_stall > 0 && { _stall: calls_before_stall },
+      "_#as": [callee, [label, remark !== "duplicate" && count > 1 ? "retry" : remark].filter(Boolean).join(", ")],
     }, { timeout: /** @type {typeof Sender} */ (this.constructor).responseTimeout }).catch(no_response);
+    const { _body: body = "", ...others } = response;
+    const result = { ...others, body, ...this.options.failures.some((/** @type {string} */ text) => body.includes(text)) && { failed: true } };
+    if (result._draws && is_success(result)) this._acknowledged.push([delivery_of(number, delivery), this._deliveries[number - 1]]);
+    return result;
   }
 }
 

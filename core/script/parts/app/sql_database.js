@@ -14,9 +14,9 @@
 // columns, as in "duplicate key: email".
 import { Database, row_lock } from "../database.js";
 import { scalar, truth_of } from "../expression.js";
-import { is_update_time } from "../outcomes.js";
 import { compare, invalid_statement, matches } from "../query.js";
 import { key_values, unique_keys } from "../schema.js";
+import { with_replaced_words } from "./app_outcome.js";
 
 /** @typedef {import("../database.js").Transaction} Transaction */
 /** @typedef {{ table: string, columns: string[], parent: string, keys: string[], onDelete: string }} ForeignKey */
@@ -68,14 +68,19 @@ export class SqlDatabase extends Database {
     super.check({ ...options, unique: Object.fromEntries(unique) });
   }
 
+  constructor() {
+    super();
+    this.disk = { ...this.disk, _former: [] };  // the random words that a write has replaced
+  }
+
   // The client has checked every name against the schema, so none can be misspelt.
   start() {}
   noteWritten() {}
 
   /** @type {typeof Database.publicState} */
   static publicState(database) {
-    /** @type {(table: string, column: string) => boolean} */
-    const is_shown = (table, column) => !is_update_time(column) && !(column === "id" && database.options.hiddenIds.includes(table));
+    /** @type {(table: string, column: string) => boolean} Each write would list the time of its update. */
+    const is_shown = (table, column) => !/^updated_?at$/i.test(column) && !(column === "id" && database.options.hiddenIds.includes(table));
     /** @type {(table: string, row: TableRow) => object} */
     const readable = (table, row) => Object.fromEntries(Object.entries(row).filter(([column]) => is_shown(table, column))
       .map(([column, value]) => [column, value?.decimal ?? value?.json ?? value]));
@@ -215,6 +220,12 @@ export class SqlDatabase extends Database {
       else if (this.read(ctx, open, children).length > 0) throw new Failure(`foreign key: ${columns}`);
     }
     return rows;
+  }
+
+  /** @type {Database["write"]} */
+  write(open, table, id, row) {
+    this.disk._former = with_replaced_words(this.disk._former, this.latest(open, table, id), row);
+    super.write(open, table, id, row);
   }
 
   /** @type {(table: string, row: TableRow) => void} */

@@ -1,11 +1,9 @@
 // The users of an endpoint. Each request is sent together with the first one, or a little later. A request
 // that `repeats` may also be sent twice, as by a double click, and is retried while its outcome is unknown.
-import { Sender, is_success, start_s } from "./sender.js";
+import { Sender, is_disturbed, is_success, number_of, start_s } from "./sender.js";
 
 const turn_us = 2_000_000;
-// In a reference run, these values send all requests and their duplicates at once, and let the keys of
-// Redis expire. A smaller value is a wait in seconds.
-export const all_at_once = -1;
+// In a reference run, this value lets the keys of Redis expire. A smaller value is a wait in seconds.
 export const expiry_of_keys = -2;
 
 export class Users extends Sender {
@@ -28,30 +26,32 @@ export class Users extends Sender {
 
   /** @type {Sender["prepareReference"]} */
   async prepareReference(ctx, value) {
-    /** @type {number[]} */
-    const all = this.options.targets.flatMap((/** @type {any} */ { repeats }, /** @type {number} */ i) => repeats ? [i + 1, i + 1] : [i + 1]);
-    if (value === all_at_once) await Promise.all(all.map((number) => this.request(ctx, number)));
-    else if (value === expiry_of_keys) await ctx.call(ctx.handlersOf("ExpireAll")[0][0], "ExpireAll");
-    else if (value < 0) this._waited_s -= value;
+    if (value === expiry_of_keys) await /** @type {any} */ (ctx.parts).redis.expireAll();
+    else this._waited_s -= value;
   }
 
-  clockMs() { return 1000 * (start_s + this._waited_s) + 100 * Math.min(this._deliveries.reduce((sum, count) => sum + count), 9); }
+  timeOf() { return { now: 1000 * (start_s + this._waited_s) + 100 * Math.min(this._deliveries.reduce((sum, count) => sum + count), 9) }; }
+
+  history() { return { waited_s: this._waited_s }; }
 
   /** @param {number} waited_s */
   noteWait(waited_s) { this._waited_s = Math.max(this._waited_s, waited_s); }
 
   /** @type {Sender["request"]} */
-  async request(ctx, number, remark) {
-    const { _body: body = "", ...response } = await super.request(ctx, number, remark === "late" ? "" : remark);
-    if (!is_success(this.responses[number])) this.responses[number] = { status: response.status, body };
-    return { ...response, body };
+  async request(ctx, value, remark, calls_before_stall) {
+    const response = await super.request(ctx, value, remark === "late" ? "" : remark, calls_before_stall);
+    const { status, body, failed } = response;
+    // A reference run repeats a request in order to show the response to the duplicate.
+    if (!is_success(this.responses[number_of(value)]) || (netsplitHost.referenceRun && is_success(response)))
+      this.responses[number_of(value)] = { status, body, ...failed && { failed } };
+    return response;
   }
 
   // A status such as 409 is final, unless an earlier attempt may still hold a lock.
   /** @type {Sender["retries"]} */
-  retries(number, { status, body, _disturbed }, is_retry) {
-    return Boolean(this.options.targets[number - 1].repeats) && !is_success({ status, body }) &&
-      (_disturbed.length > 0 || (!is_success(this.responses[number]) && (status >= 500 || is_retry)));
+  retries(number, response, is_retry) {
+    return Boolean(this.options.targets[number - 1].repeats) && !is_success(response) &&
+      (is_disturbed(response) || (!is_success(this.responses[number]) && (response.status >= 500 || is_retry)));
   }
 
   clockLead() { return this._waited_s * this.options.targets.length + 120; }

@@ -9,5 +9,8 @@ do $$ begin
   end if;
 end $$;
 
+create table accounts (id text primary key, credits int not null default 0, plan text, api_key text, version int not null default 0);
+create table handled (id text primary key);
+
 create table claims (email text, day date);
 create unique index on claims (lower(email), day);

@@ -1,0 +1,118 @@
+// What a handler's requests do to Stripe's objects. Source: Stripe's API reference.
+
+/** @typedef {Record<string, any>} StripeObject */
+/** @typedef {Record<string, string>} Fields  of a request, with names such as "metadata[plan]" */
+
+/** @type {Record<string, string>} */
+export const kinds = {
+  'checkout/sessions': 'checkout.session', subscriptions: 'subscription', invoices: 'invoice', payment_intents: 'payment_intent',
+  charges: 'charge', customers: 'customer', products: 'product', prices: 'price', refunds: 'refund',
+};
+
+/** @type {Record<string, string>} Stripe refuses to repeat these actions. Each value is the object's new status. */
+const transitions = {
+  'payment_intents/capture': 'succeeded', 'payment_intents/cancel': 'canceled', 'checkout/sessions/expire': 'expired',
+  'invoices/finalize': 'open', 'invoices/pay': 'paid', 'invoices/void': 'void',
+};
+
+// The id of a created object ends with a serial number, which the test file's routes leave out.
+export const serial_suffix = /_N\d+\b/g;
+
+/** @param {string} route  a method and a path */
+export function parsed_route(route) {
+  const [, method, collection = '', id, action] =
+    /^(\w+) \/v1\/((?:(?:checkout|billing|billing_portal|tax|issuing|identity)\/)?\w+)(?:\/(?!search$)([^/]+)(?:\/(.+))?)?$/.exec(route) ?? [];
+  return { method, collection, id, action, status: transitions[`${collection}/${action}`] };
+}
+
+/** @param {string} collection */
+export const kind_in = (collection) => kinds[collection] ?? collection.replace('/', '.').replace(/s$/, '');
+
+/**
+ * Whether the request only sets fields, so that repeating it changes nothing. An item without an id is
+ * added, and the value "now" begins a new period.
+ * @type {(route: string, fields: Fields) => boolean}
+ */
+export function is_plain_update(route, fields) {
+  const { method, collection, id, action } = parsed_route(route);
+  const adds = (/** @type {string} */ name) => name.startsWith('add_invoice_items') || (fields[name] === 'now' && !name.startsWith('metadata')) ||
+    (name.startsWith('items[') && !(`${/^items\[\d+\]/.exec(name)}[id]` in fields));
+  return id !== undefined && !action && (method === 'DELETE' || (collection in kinds && !Object.keys(fields).some(adds)));
+}
+
+/** @type {(fields: Fields, state: Record<string, StripeObject>) => StripeObject | undefined} */
+const refunded_charge = ({ charge, payment_intent }, state) => state[charge] ?? state[state[payment_intent]?.latest_charge];
+
+/**
+ * The limit that Stripe puts on such requests, as core/script/parts/app/service.js enforces it, with the
+ * error for a request beyond it.
+ * @type {(route: string, fields: Fields, state: Record<string, StripeObject>, day: number) =>
+ *   { quota: object, error: { code?: string, message: string } } | undefined}
+ */
+export function limit_of(route, fields, state, day) {
+  const { collection, id, status } = parsed_route(route);
+  if (route === 'POST /v1/refunds') {
+    const charge = refunded_charge(fields, state);
+    const name = charge?.id ?? fields.charge ?? fields.payment_intent;
+    const limit = state[fields.payment_intent]?.amount ?? charge?.amount ?? Number.MAX_SAFE_INTEGER;
+    return {
+      quota: { name, limit, ...fields.amount && { amount: Number(fields.amount) } },
+      error: { code: 'charge_already_refunded', message: `Charge ${name} has already been refunded.` },
+    };
+  }
+  if (route === 'POST /v1/billing/meter_events' && fields.identifier) {
+    const message = `An event already exists with identifier ${fields.identifier}.`;
+    return { quota: { name: `${route} ${fields.identifier} ${day}`, limit: 1 }, error: { message } };
+  }
+  const code = collection === 'payment_intents' ? 'payment_intent_unexpected_state' : undefined;
+  return !status ? undefined
+    : { quota: { name: `${route} ${fields.id}`, limit: 1 }, error: { code, message: `The ${kind_in(collection)} ${id} is already ${status}.` } };
+}
+
+/** @type {(object: StripeObject, fields: Fields, state: Record<string, StripeObject>) => StripeObject} */
+function with_fields(object, fields, state) {
+  const result = JSON.parse(JSON.stringify(object));
+  for (const [name, text] of Object.entries(fields).filter(([one]) => !one.startsWith('expand'))) {
+    /** @type {string[]} */
+    const path = name.replace(/^items\[/, 'items[data][').match(/[^[\]]+/g) ?? [];
+    const parent = path.slice(0, -1).reduce((part, key, i) => part[key] ??= /^\d+$/.test(path[i + 1]) ? [] : {}, result);
+    const is_literal = !path.includes('metadata') && /^(-?[1-9]\d*|0|true|false)$/.test(text);
+    const is_price = path[0] === 'items' && path.at(-1) === 'price';
+    parent[path[path.length - 1]] = is_price ? state[text] ?? { ...parent.price, id: text } : is_literal ? JSON.parse(text) : text || undefined;
+  }
+  return result;
+}
+
+/**
+ * Changes the state, and returns the object that the request is about. That has the field `_unknown` if
+ * Netsplit does not know what the request does to it.
+ * @param {Record<string, StripeObject>} state
+ * @param {string} route
+ * @param {Fields} fields
+ * @param {{ serial: number, created: number, stated: any }} creation  `stated` is the response in the test file
+ */
+export function apply_request(state, route, fields, { serial, created, stated }) {
+  const { method, collection, id: id_in_path, status } = parsed_route(route);
+  const object = kind_in(collection);
+  if (id_in_path === undefined) {
+    // An id that the test already has keeps its meaning, so that events and rows can refer to it.
+    const id = fields.id ?? (stated?.id in state ? stated.id : `${stated?.id ?? object.replace(/\W/g, '_')}_N${serial}`);
+    const charge = object === 'refund' && refunded_charge(fields, state);
+    const usual = {
+      object, created, livemode: false, metadata: {}, ...object === 'subscription' && { status: 'active' },
+      ...charge && { status: 'succeeded', charge: charge.id, payment_intent: charge.payment_intent, amount: charge.amount - charge.amount_refunded },
+    };
+    state[id] = { ...with_fields({ ...usual, ...state[id] }, fields, state), ...stated, id };
+    if (charge) {
+      const amount_refunded = charge.amount_refunded + state[id].amount;
+      state[charge.id] = { ...charge, amount_refunded, refunded: amount_refunded >= charge.amount };
+    }
+    return state[id];
+  }
+  const id = fields.id ?? id_in_path;
+  if (!state[id]) return undefined;
+  if (method === 'DELETE') state[id] = object === 'subscription' ? { ...state[id], status: 'canceled' } : { id, object, deleted: true };
+  else if (status) state[id] = { ...state[id], status };
+  else state[id] = is_plain_update(route, fields) ? with_fields(state[id], fields, state) : { ...state[id], _unknown: route };
+  return state[id];
+}
