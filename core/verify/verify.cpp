@@ -583,6 +583,8 @@ class Verifier {
     variations_->conclude(exercised);
     const Phrase difference = difference_from_node(exercised);
     if (!difference.empty()) report_.variations.clear();
+    // If every cause is verified and none is violated, each difference has ended later in its run.
+    const bool may_be_masked = has_violation() || !request_.properties.empty();
     for (VerifiedProperty& property : report_.properties) {
       if (!difference.empty() && !is_counterexample_in_node(exercised, property)) {
         property.obstacle = difference;
@@ -598,8 +600,8 @@ class Verifier {
       if (!property.obstacle.empty()) continue;
       if (has_handler_error()) {
         property.obstacle = phrase("a handler fails; fix that error first");
-      } else if (coverage.remarks.contains({Remark::masked_cause, property.name}) &&
-                 !property.counterexample) {
+      } else if (may_be_masked && !property.counterexample &&
+                 coverage.remarks.contains({Remark::masked_cause, property.name})) {
         property.obstacle = phrase("a difference with another cause may hide it; fix that first");
       } else if (report_.random.runs > 0) {
         property.obstacle = why_vacuous(exercised, property.place);

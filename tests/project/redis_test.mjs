@@ -76,7 +76,7 @@ test('no lifetime excuses a key, except that of a lock which a crash has left to
   verify(0, count, 'faultModel: {}, ignore: ["redis.calls:*"],');
   const locked = (expiry) => `if (!await redis.set("lock", "1", { nx: true, ${expiry} })) throw new Error("busy");
     await redis.set(user, "on"); await redis.del("lock");`;
-  verify(0, locked('ex: 10'), 'irregularities: 0,');
+  verify(0, locked('ex: 600'), 'irregularities: 0,');
   assert.match(verify(1, locked(''), 'irregularities: 0,'), /Why: redis has \{expires=false, id=lock/);
 });
 
