@@ -7,8 +7,9 @@ import { links } from './stripe_model.mjs';
 /** @type {(given: any, from_stripe: any) => Subject} */
 function subject_of(given, from_stripe) {
   if (!from_stripe) {
-    const { type, event, data } = Object(given.body);
-    return { about: given.about, type: type ?? event, id: data?.id ?? data?.object?.id, linked: ['any other type'] };
+    const body = Object(given.body);
+    const type = body.type ?? body.event ?? body.event_type ?? body.meta?.event_name;
+    return { about: given.about, type, id: body.data?.id ?? body.data?.object?.id, linked: ['any other type'] };
   }
   const { object } = from_stripe.data;
   const linked = [object.id, ...Object.keys(links).flatMap((name) => object[name] ?? [])];
@@ -26,7 +27,7 @@ function subject_of(given, from_stripe) {
 function are_related(first, second) {
   if (first.about !== undefined && second.about !== undefined) return first.about === second.about;
   if (first.series && first.series === second.series && first.period !== second.period) return true;
-  if (first.type === second.type) return first.id === second.id;
+  if (first.type !== undefined && first.type === second.type) return first.id === second.id;
   return first.linked.some((id) => second.linked.includes(id));
 }
 

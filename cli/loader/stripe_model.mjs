@@ -127,7 +127,8 @@ export function stripe_history(given_events, initial = {}) {
     if (!/^\w+(\.\w+)+$/.test(event.type)) throw new InputError(`${JSON.stringify(event.type)} is not the type of an event, such as "invoice.paid"`);
   }
   check_keys('objects', initial, [...new Set([...Object.keys(templates), ...listed.map(({ type }) => kind_of(type))])]);
-  for (const kind of Object.keys(templates)) changes.set(first_id(kind), [kind, initial[kind] ?? {}]);
+  // Nothing has been refunded, unless the test says so.
+  for (const kind of Object.keys(templates).filter((one) => one !== 'refund' || one in initial)) changes.set(first_id(kind), [kind, initial[kind] ?? {}]);
   /** @type {Record<string, StripeObject>[]} */
   const states = [];
   let created = start_s;

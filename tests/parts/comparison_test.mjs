@@ -75,7 +75,7 @@ test('a random choice or amount is no id', () => {
 });
 
 test('a time may differ as much as the clocks do, and no more', () => {
-  for (const format of [(ms) => new Date(ms).toISOString(), (ms) => ms, (ms) => `{"at":${ms / 1000}}`]) {
+  for (const format of [(ms) => new Date(ms).toISOString(), (ms) => new Date(ms).toISOString().replace('.000Z', '+00:00'), (ms) => ms, (ms) => `{"at":${ms / 1000}}`]) {
     const stored = (extra_ms) => ({ now }) => ({ t: [{ at: format(now + extra_ms) }] });
     assert.deepEqual(kinds(stored(0)), []);
     assert.equal(compare(stored(0), stored(600_000)).length, 1);

@@ -40,6 +40,12 @@ test('independent purchases may be applied in either order, unless the test says
     /✗ handles_reordering/);
 });
 
+test('events of unknown types keep their order', () => {
+  const events = 'events: [{ body: { kind: "paid", data: { id: "a" } } }, { body: { kind: "canceled", data: { id: "b" } } }],';
+  assert.match(verify(1, write_handler(`await prisma.user.update({ where: ${user}, data: { status: (await request.json()).kind } });`,
+    { options: `${events} irregularities: 0, faultModel: { reorder: { maxDuration: "10s" } },` })), /User\.status is "paid"/);
+});
+
 test('an order in which the handler drops an event is no excuse', () => {
   const file = write_handler(`const { id, created } = await request.json(); await prisma.$transaction(async (tx) => {
     const { count } = await tx.user.updateMany({ where: { lastEventAt: { lt: created } }, data: { lastEventAt: created } });
@@ -85,11 +91,13 @@ test('Stripe remembers what the handler creates, changes and refunds', () => {
     await stripe.subscriptions.update(id, { cancel_at_period_end: true, metadata: { seats: "2" } });
     const [found] = (await stripe.subscriptions.list({ customer: "cus_2" })).data;
     console.log(found.id === id, found.cancel_at_period_end, found.metadata.seats, found.items.data[0].price.unit_amount);
+    console.log((await stripe.refunds.list({ charge: "ch_1" })).data.length);
+    for (let i = 0; i < 2; ++i) console.log(await stripe.subscriptions.cancel(id).then(({ status }) => status, (error) => error.code));
     for (const amount of [400, 700, undefined, undefined])
       console.log(await stripe.refunds.create({ charge: "ch_1", amount }).then((refund) => refund.amount, (error) => error.code ?? error.statusCode));
     console.log((await stripe.charges.retrieve("ch_1")).refunded);`,
   { options: 'irregularities: 0, faultModel: {}, responses: { "POST /v1/subscriptions": {}, "POST /v1/refunds": {} },' });
-  assert.deepEqual(printed(file), ['true true 2 1000', '400', '400', '600', 'charge_already_refunded', 'true']);
+  assert.deepEqual(printed(file), ['true true 2 1000', '0', 'canceled', 'resource_missing', '400', '400', '600', 'charge_already_refunded', 'true']);
 });
 
 test('a retry with other parameters is rejected until its idempotency key has expired', () => {
@@ -138,12 +146,12 @@ test('no report and no saved file has a secret, and the handler can still compar
   const file = write_endpoint(`import { post } from "client";
     export async function POST(request) {
       if (request.headers.get("authorization") !== "Bearer " + process.env.CRON) return new Response("", { status: 401 });
-      console.log(process.env.KEY, process.env.URL);
+      console.log(process.env.KEY, process.env.URL, process.env.TOKEN_MS);
       await post(process.env.URL, { headers: { Authorization: "Token " + ["op", "en", "sesame"].join("") }, key: "${key}" });
       return new Response();
-    }`, `env: { KEY: "${key}", URL: "postgres://shop:${password}@db.example/shop", CRON: "${token}" }, replace: { client: stub() },
+    }`, `env: { KEY: "${key}", URL: "postgres://shop:${password}@db.example/shop", CRON: "${token}", TOKEN_MS: "604800000" }, replace: { client: stub() },
     requests: [{ headers: { authorization: "Bearer ${token}" }, repeats: true }],`);
   const report = verify(1, file, '--out', 'bug.json', '--markdown', 'report.md');
-  assert.match(report, /✗ handles_duplicates[^]*sk_live_x+\d postgres:\/\/shop:x+@/);
+  assert.match(report, /✗ handles_duplicates[^]*sk_live_x+\d postgres:\/\/shop:x+@.* 604800000/);
   for (const text of [report, read('bug.json'), read('report.md')]) assert.doesNotMatch(text, new RegExp([key, password, token, 'opensesame'].join('|')));
 });

@@ -36,8 +36,8 @@ async function stated_response({ method, url, headers, body, site }, pattern, st
   const action = `${method} ${general}`;
   const id = masked(`${general === address ? '' : `${address} `}${url.search}${body}`);
   const idempotencyKey = scoped_key(url.host, key_headers.map((name) => headers.get(name)).find(Boolean));
-  // A POST to an address without an id creates an object, and changes none.
-  const has_object = method !== 'POST' || id_segment.test(address);
+  // A POST to an address that does not end with an id creates an object, and changes none.
+  const has_object = method !== 'POST' || id_segment.test(address.replace(/\/$/, '').replace(/^.*(?=\/)/, ''));
   const _notes = call_notes(url.host, has_object ? address + url.search : undefined);
   const request = method === 'GET' ? { message: 'Read', fields: { action } } : { message: 'Perform', fields: { action, id, idempotencyKey, _notes } };
   const { failure } = await call_part({ to: 'services', is_http: true, ...request }, site ?? { offset: 0, place: '', callee: 'fetch' },

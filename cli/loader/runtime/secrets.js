@@ -36,8 +36,8 @@ export function secrets_in(text, env) {
   const stated = Object.keys(env).filter((name) => /KEY|SECRET|TOKEN|PASS/i.test(name) && !has_own_form(env[name])).map((name) => env[name]);
   const found = [...well_known_keys, authorization, bearer_token, url_key]
     .flatMap((expression) => [...text.matchAll(expression)].map(([, secret]) => secret));
-  // A short word is a placeholder, and may also be a name in the code.
-  return [...new Set([...found, ...stated])].filter((one) => /^[!-~]+$/.test(one) && one.length >= (/\d/.test(one) ? 8 : 16));
+  // A short word is a placeholder, and a number is a setting. Both may also occur in the code.
+  return [...new Set([...found, ...stated])].filter((one) => /^[!-~]+$/.test(one) && !/^[\d.]+$/.test(one) && one.length >= (/\d/.test(one) ? 8 : 16));
 }
 
 /**
@@ -46,5 +46,5 @@ export function secrets_in(text, env) {
  */
 export const masked_script = (script, secrets) => secrets.reduce((text, secret, i) => {
   const body = secret.replace(/=+$/, '');
-  return text.replaceAll(body, String(i + 1).padStart(body.length, 'x'));
+  return text.replaceAll(body, String(i + 1).padStart(body.length, /^[\da-f]+$/i.test(body) ? 'f' : 'x'));
 }, masked_in_place(script, url_password));

@@ -57,13 +57,14 @@ function replayed({ _version, _updates, _serial = 0 }) {
   return { state, last: objects.at(-1) };
 }
 
-/** @type {(failure: string, limit_error?: object) => Response} */
+/** @type {(failure: string, limit_error?: { code?: string }) => Response} */
 function failure_response(failure, limit_error) {
   if (failure === 'timeout') throw Object.assign(new Error('socket hang up'), { code: 'ETIMEDOUT' });
   if (failure.startsWith('429')) return error_response(429, { code: 'rate_limit', message: 'Too many requests.' });
   if (failure.startsWith('500')) return error_response(500, { type: 'api_error', message: 'An unknown error occurred.' });
   if (failure === 'key reused') return error_response(400, { type: 'idempotency_error', message: 'This idempotency key was used with other parameters.' });
-  return error_response(400, failure === 'already done' ? { ...limit_error } : { message: 'The amount is greater than what is left of the charge.' });
+  if (failure === 'already done') return error_response(limit_error?.code === 'resource_missing' ? 404 : 400, { ...limit_error });
+  return error_response(400, { message: 'The amount is greater than what is left of the charge.' });
 }
 
 /** @type {import('./network.js').Service} */

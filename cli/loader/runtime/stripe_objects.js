@@ -41,7 +41,8 @@ export function is_plain_update(route, fields) {
 }
 
 /** @type {(fields: Fields, state: Record<string, StripeObject>) => StripeObject | undefined} */
-const refunded_charge = ({ charge, payment_intent }, state) => state[charge] ?? state[state[payment_intent]?.latest_charge];
+const refunded_charge = ({ charge, payment_intent }, state) =>
+  state[charge] ?? Object.values(state).find((one) => one.object === 'charge' && one.payment_intent === payment_intent);
 
 /**
  * The limit that Stripe puts on such requests, as core/script/parts/app/service.js enforces it, with the
@@ -50,11 +51,15 @@ const refunded_charge = ({ charge, payment_intent }, state) => state[charge] ?? 
  *   { quota: object, error: { code?: string, message: string } } | undefined}
  */
 export function limit_of(route, fields, state, day) {
-  const { collection, id, status } = parsed_route(route);
+  const { method, collection, id, action, status } = parsed_route(route);
   if (route === 'POST /v1/refunds') {
     const charge = refunded_charge(fields, state);
     const name = charge?.id ?? fields.charge ?? fields.payment_intent;
-    const limit = state[fields.payment_intent]?.amount ?? charge?.amount ?? Number.MAX_SAFE_INTEGER;
+    // A test may state the amount on any object of the payment.
+    const intent = fields.payment_intent ?? charge?.payment_intent;
+    const amounts = Object.values(state).filter((one) => one === charge || (intent && [one.id, one.payment_intent].includes(intent)))
+      .map((one) => one.amount_total ?? one.amount_paid ?? one.amount ?? 0);
+    const limit = amounts.length > 0 ? Math.max(...amounts) : Number.MAX_SAFE_INTEGER;
     return {
       quota: { name, limit, ...fields.amount && { amount: Number(fields.amount) } },
       error: { code: 'charge_already_refunded', message: `Charge ${name} has already been refunded.` },
@@ -64,6 +69,8 @@ export function limit_of(route, fields, state, day) {
     const message = `An event already exists with identifier ${fields.identifier}.`;
     return { quota: { name: `${route} ${fields.identifier} ${day}`, limit: 1 }, error: { message } };
   }
+  if (method === 'DELETE' && !action)
+    return { quota: { name: `${route} ${fields.id}`, limit: 1 }, error: { code: 'resource_missing', message: `No such ${kind_in(collection)}: '${id}'` } };
   const code = collection === 'payment_intents' ? 'payment_intent_unexpected_state' : undefined;
   return !status ? undefined
     : { quota: { name: `${route} ${fields.id}`, limit: 1 }, error: { code, message: `The ${kind_in(collection)} ${id} is already ${status}.` } };
@@ -74,10 +81,11 @@ function with_fields(object, fields, state) {
   const result = JSON.parse(JSON.stringify(object));
   for (const [name, text] of Object.entries(fields).filter(([one]) => !one.startsWith('expand'))) {
     /** @type {string[]} */
-    const path = name.replace(/^items\[/, 'items[data][').match(/[^[\]]+/g) ?? [];
+    const path = name.replace(/^((?:line_)?items)\[/, '$1[data][').match(/[^[\]]+/g) ?? [];
     const parent = path.slice(0, -1).reduce((part, key, i) => part[key] ??= /^\d+$/.test(path[i + 1]) ? [] : {}, result);
-    const is_literal = !path.includes('metadata') && /^(-?[1-9]\d*|0|true|false)$/.test(text);
-    const is_price = path[0] === 'items' && path.at(-1) === 'price';
+    const is_number = /^(-?[1-9]\d*|0)$/.test(text) && /amount|quantity|_(at|end|days|date|anchor)\b|balance/.test(name);
+    const is_literal = !path.includes('metadata') && (is_number || text === 'true' || text === 'false');
+    const is_price = path[0].endsWith('items') && path.at(-1) === 'price';
     parent[path[path.length - 1]] = is_price ? state[text] ?? { ...parent.price, id: text } : is_literal ? JSON.parse(text) : text || undefined;
   }
   return result;
@@ -92,7 +100,7 @@ function with_fields(object, fields, state) {
  * @param {{ serial: number, created: number, stated: any }} creation  `stated` is the response in the test file
  */
 export function apply_request(state, route, fields, { serial, created, stated }) {
-  const { method, collection, id: id_in_path, status } = parsed_route(route);
+  const { method, collection, id: id_in_path, action, status } = parsed_route(route);
   const object = kind_in(collection);
   if (id_in_path === undefined) {
     // An id that the test already has keeps its meaning, so that events and rows can refer to it.
@@ -111,7 +119,7 @@ export function apply_request(state, route, fields, { serial, created, stated })
   }
   const id = fields.id ?? id_in_path;
   if (!state[id]) return undefined;
-  if (method === 'DELETE') state[id] = object === 'subscription' ? { ...state[id], status: 'canceled' } : { id, object, deleted: true };
+  if (method === 'DELETE' && !action) state[id] = object === 'subscription' ? { ...state[id], status: 'canceled' } : { id, object, deleted: true };
   else if (status) state[id] = { ...state[id], status };
   else state[id] = is_plain_update(route, fields) ? with_fields(state[id], fields, state) : { ...state[id], _unknown: route };
   return state[id];

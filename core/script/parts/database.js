@@ -2,7 +2,6 @@
 // tests/parts/postgres_test.mjs compares it with a real server.
 import { requester } from "netsplit/parts";
 import { database_handle } from "./database_handle.js";
-import { other_serials_min } from "./generated_values.js";
 import { by_id, changed, matches, page_of, selected } from "./query.js";
 import { Replica } from "./replica.js";
 import { check_schema, columns_of, key_values, unique_keys, with_nulls } from "./schema.js";
@@ -40,10 +39,10 @@ const first_version = (given) => {
   return changed({ ...zeros, id: given.id }, given);
 };
 
-// One variant of a reference run has other ids in each table; see generated_values.js.
+// One variant of a reference run has other ids in each table; see other_serials_min in generated_values.js.
 /** @param {string} table */
 const first_serial = (table) =>
-  netsplitHost.referenceRun === "other" ? other_serials_min + 1000 * (hash(table) % 7e5) : 0;
+  netsplitHost.referenceRun === "other" ? 1e8 + 1000 * (hash(table) % 7e5) : 0;
 
 /** @param {Record<string, any>} options */
 const is_synchronous = ({ synchronous }) => synchronous !== "local" && synchronous !== "off";

@@ -20,7 +20,7 @@ export const late_s = 12 * 3600;
 // In the variant "other", every sequence starts above this number.
 export const other_serials_min = 1e8;
 
-const iso_time = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z`;
+const iso_time = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|\+00:00)?`;
 const time_of_day = String.raw`\d\d:\d\d(?::[\d.]+)?`;
 const uuid = String.raw`[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}`;
 const number = String.raw`\d+(?:\.\d+)?(?![a-z\d])`;
@@ -43,7 +43,7 @@ const looks_like_id = (text) => text.length >= 8 && /\d/.test(text) && /[a-z]/i.
 // The formula counts years from March.
 /** @param {string} time  an ISO time in UTC */
 const seconds_of = (time) => {
-  const [year, month, day, hour, minute, second] = time.split(/[-T:Z]/).map(Number);
+  const [year, month, day, hour, minute, second] = time.split(/[-T:Z+]/).map(Number);
   const years = year - Number(month < 3);
   const leap_days = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
   const days = 365 * years + leap_days + Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day;

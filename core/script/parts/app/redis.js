@@ -61,6 +61,7 @@ const set = (redis, ctx, [key, value, ...words]) => {
 const remove = (redis, ctx, keys) => {
   const present = [...new Set(keys)].filter((key) => redis.entries.has(key));
   for (const key of present) redis.remove(ctx, key);
+  for (const key of keys) redis._expired.delete(key);
   return present.length;
 };
 
@@ -114,7 +115,7 @@ export class Redis extends Cache {
 
   /** @type {OnRequest} */
   Execute(ctx, from, { command: [name, ...given] }) {
-    this._is_used_after_expiry = this._expired.size > 0;
+    this._is_used_after_expiry ||= this._expired.size > 0;
     try {
       return commands[name](this, ctx, given);
     } catch (failure) {
