@@ -141,11 +141,12 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
 std::vector<CoverageLine> remark_lines(const VerifyReport& report) {
   std::vector<CoverageLine> lines;
   if (report.outcome() == VerifyOutcome::not_tested) return lines;
-  const bool has_shared_process = std::ranges::any_of(report.variations, [](const auto& one) {
-    return one.kind == Variation::Kind::simplification &&
-           one.consequence == Variation::Consequence::violation &&
-           one.status == TriedVariation::Status::passed;
-  });
+  const bool has_shared_process =
+      std::any_of(report.variations.begin(), report.variations.end(), [](const auto& one) {
+        return one.kind == Variation::Kind::simplification &&
+               one.consequence == Variation::Consequence::violation &&
+               one.status == TriedVariation::Status::passed;
+      });
   const std::pair<Remark, Phrase> processes[] = {
       {Remark::fresh_process,
        has_shared_process
