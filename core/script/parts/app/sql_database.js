@@ -70,7 +70,7 @@ export class SqlDatabase extends Database {
 
   constructor() {
     super();
-    this.disk = { ...this.disk, _former: [] };  // the random words that a write has replaced
+    this.disk = { ...this.disk, _former: /** @type {string[]} */ ([]) };  // the random words that writes have replaced
   }
 
   // The client has checked every name against the schema, so none can be misspelt.
