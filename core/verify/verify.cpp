@@ -522,8 +522,6 @@ class Verifier {
       coverage.constant_compared |= other->constant_compared;
       coverage.node_differences.insert(other->node_differences.begin(),
                                        other->node_differences.end());
-      coverage.unhandled_failures.insert(other->unhandled_failures.begin(),
-                                         other->unhandled_failures.end());
     }
     return coverage;
   }

@@ -105,7 +105,7 @@ for (const { fix, wrong, right, top = '', options = '', right_options = '' } of 
   test(`the fix ${fix} is recommended, and passes`, () => {
     const report = verify(1, wrong, '', '--runs', '100');
     assert.ok(report.includes(`Fix: ${text_of(fix)}\n`), report);
-    verify(0, right, right_options, ...options.startsWith('events') ? ['--time', '10s', '--finish'] : ['--runs', '100']);
+    verify(0, right, right_options, ...options.startsWith('events') ? ['--finish'] : ['--runs', '100']);
   });
 }
 

@@ -469,8 +469,11 @@
     // The options of a part's methods are optional fields, which deserve no warning.
     if ("connect" in self.constructor) Object.setPrototypeOf(content, Object.prototype);
     const ticket = take_ticket(content, handler);
-    // A server or consumer library catches the failures of the handlers that it calls.
-    const is_message = given.length > 2;
+    // A server or consumer library catches the failures of the handlers that it calls, and so does
+    // whatever makes a request of the schedule.
+    const role = /** @type {any} */ (self.constructor);
+    const is_message = given.length > 2 ||
+      (!("connect" in role) && "requests" in role && Object.hasOwn(role.requests, handler.name));
     try {
       const is_for_handler = !ticket || prelude.receive(ticket["_#route"][0], content);
       const result = is_for_handler ? handler.apply(self, given) : undefined;
