@@ -35,7 +35,6 @@ class LoaderFolder {
     if (error || !fs::create_directory(path, error)) return;
     path_ = path;
     fs::permissions(path, fs::perms::owner_all, error);
-    fs::create_directory(path / "runtime", error);
   }
   ~LoaderFolder() {
     std::error_code ignored;
@@ -64,6 +63,9 @@ Result<std::string> run_loader(Json request, const OnPath& on_input = protect_in
   std::vector<LoaderFile> files = loader_files();
   files.push_back({"request.json", request_text});
   for (const auto& [path, text] : files) {
+    std::error_code ignored;
+    const std::filesystem::path file = folder.file(path);
+    std::filesystem::create_directories(file.parent_path(), ignored);
     if (const Status written = platform::write_file(folder.file(path), text); !written)
       return written.failure();
   }

@@ -1,4 +1,4 @@
-// Starts the loader in cli/loader, a Node.js program that turns TypeScript and whole projects into
+// Starts the loader in core/real_code, a Node.js program that turns TypeScript and whole projects into
 // one script (core/run/script_bundle.h). The command line contains the loader's files.
 #pragma once
 

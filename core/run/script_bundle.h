@@ -36,7 +36,7 @@ struct BundlePlace {
 // An offset outside the bundle counts as its nearer end.
 BundlePlace place_in_bundle(std::string_view bundle, std::int64_t offset);
 
-// The command line's loader (cli/loader) appends a project to its test file: a line "//# sources:",
+// The command line's loader (core/real_code) appends a project to its test file: a line "//# sources:",
 // the project's own files, which are only quoted, a line "//# project: JSON" for "netsplit/app",
 // and a line "//# process: STRING" with the bundle that core/script/interpreter/process.h runs.
 bool has_project(std::string_view bundle);

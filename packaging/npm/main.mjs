@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { run_cli } from './node_host.mjs';
 import { serve_command, serve_summary } from './serve_command.mjs';
 
-// cli/loader finds esbuild and its other packages among this package's dependencies.
+// core/real_code finds esbuild and its other packages among this package's dependencies.
 process.env.NETSPLIT_TOOLS ??= fileURLToPath(new URL('.', import.meta.url));
 
 const words = process.argv.slice(2);

@@ -170,7 +170,7 @@ function claims() {
 
 // A released baseline cannot run a project, so this row measures only the first program.
 function handler() {
-  const [shop, loader] = ['../project/shop', '../../cli/loader'].map((folder) => join(designs, folder));
+  const [shop, loader] = ['../project/shop', '../../core/real_code'].map((folder) => join(designs, folder));
   for (const cwd of [shop, loader]) spawnSync('npm', ['ci', '--ignore-scripts'], { cwd });
   process.env.NETSPLIT_TOOLS = loader;
   const verify = (/** @type {string} */ name, /** @type {string[]} */ ...words) => {

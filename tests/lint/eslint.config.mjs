@@ -20,7 +20,7 @@ export default [
     },
   },
   {
-    files: ['cli/loader/runtime/*.js'],  // modules that run in a project's process, and provide the globals of Node.js
+    files: ['core/real_code/process/*.js'],  // modules that run in a project's process, and provide the globals of Node.js
     languageOptions: { globals: globals.node },
   },
   {

@@ -1,4 +1,4 @@
-// The modules that cli/loader/bundle.mjs provides to cli/loader/runtime. The type check does not install the libraries.
+// The modules that core/real_code/bundle.mjs provides to core/real_code/process. The type check does not install the libraries.
 declare module 'netsplit:data' {
   const data: {
     targets: any[], stripe: any, models: Record<string, any>, enums: Record<string, string[]>,

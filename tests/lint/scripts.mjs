@@ -47,7 +47,7 @@ const protocol_types = relative('', here('../../core/script/netsplit.d.ts'));
 
 // Modules run in Node, the core's and the library's scripts in the interpreter, everything else in the page or its workers.
 export function typescript(files) {
-  const is_module = (file) => /\.[cm]js$/.test(file) || file.startsWith('cli/loader/');
+  const is_module = (file) => /\.[cm]js$/.test(file) || file.startsWith('core/real_code/');
   const in_core = (file) => /^(core|scenarios)\//.test(file);
   return [
     ...type_errors(files.filter(is_module), in_node, [here('runtime.d.ts')]),

@@ -21,7 +21,7 @@ export function write(name, text) {
   writeFileSync(join(folder, name), text);
 }
 
-export const tools = { NETSPLIT_TOOLS: here('../../cli/loader') };
+export const tools = { NETSPLIT_TOOLS: here('../../core/real_code') };
 
 // Returns both streams as one text.
 export function netsplit(status, words, env = {}) {

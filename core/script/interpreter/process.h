@@ -2,7 +2,7 @@
 //
 // The state of a process is the list of events that it has received, so it is plain data that a
 // node can save and a search can compare. The heap is only a cache: it is restored from a snapshot,
-// and the events are replayed. cli/loader/runtime/process.js is the other side of this interface.
+// and the events are replayed. core/real_code/process/process.js is the other side of this interface.
 #pragma once
 
 #include <quickjs.h>

@@ -1,5 +1,5 @@
 // The module "netsplit/app"; docs/real-code.md is its reference. The loader has already checked the
-// options, and has put all that concerns the project's code into the bundle (cli/loader).
+// options, and has put all that concerns the project's code into the bundle (core/real_code).
 import { design } from "netsplit/parts";
 import { app_properties } from "./app_properties.js";
 import { App } from "./process_node.js";

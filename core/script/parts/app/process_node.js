@@ -1,5 +1,5 @@
 // The node that runs a project's code. It passes events to the process, and carries out the commands
-// that come back; cli/loader/runtime/host.js describes both.
+// that come back; core/real_code/process/host.js describes both.
 import { server_errors } from "./service.js";
 
 /** @typedef {Record<string, any>} Fields */

@@ -1,4 +1,4 @@
-// The Cache part with the commands of Redis. cli/loader/runtime/redis_commands.js has checked their
+// The Cache part with the commands of Redis. core/real_code/process/redis_commands.js has checked their
 // names and the number of their arguments. A reply is a string, a number, null, a list or { error }.
 import { Cache } from "../cache.js";
 import { with_replaced_words } from "./app_outcome.js";

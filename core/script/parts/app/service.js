@@ -1,4 +1,4 @@
-// Records the calls that the process makes to another service as effects. cli/loader/runtime decides
+// Records the calls that the process makes to another service as effects. core/real_code/process decides
 // what a call means, and process_node.js whether it meets a server error.
 import { Api } from "../api.js";
 

@@ -2,12 +2,12 @@
 // file "output", or else the file "error" with one message. The file "inputs" lists the files that were read.
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { design_script } from './design_script.mjs';
-import { files_read, InputError } from './input.mjs';
-import { new_test_file } from './new_test.mjs';
-import { project_script } from './project_script.mjs';
+import { design_script } from './project/design_script.mjs';
+import { files_read, InputError } from './project/input.mjs';
+import { new_test_file } from './test_file/new_test.mjs';
+import { project_script } from './project/project_script.mjs';
 import { start_server } from './serve_finding.mjs';
-import { find_tools } from './tools.mjs';
+import { find_tools } from './project/tools.mjs';
 
 const beside = (/** @type {string} */ name) => new URL(name, import.meta.url);
 

@@ -4,14 +4,14 @@ import { dirname, resolve } from 'node:path';
 import { bundle_project } from './bundle.mjs';
 import { call_sites } from './call_sites.mjs';
 import { is_for_deno } from './deno_imports.mjs';
-import { event_order } from './event_order.mjs';
-import { database_options } from './initial_rows.mjs';
+import { event_order } from '../test_file/event_order.mjs';
+import { database_options } from '../test_file/initial_rows.mjs';
 import { InputError, project_root, relative_path } from './input.mjs';
 import { read_prisma_schema } from './prisma_schema.mjs';
-import { masked_script, secrets_in } from './runtime/secrets.js';
-import { stripe_history } from './stripe_model.mjs';
+import { masked_script, secrets_in } from '../process/secrets.js';
+import { stripe_history } from '../test_file/stripe_model.mjs';
 import { supabase_schema } from './supabase_schema.mjs';
-import { check_options, options_in, targets_of } from './test_options.mjs';
+import { check_options, options_in, targets_of } from '../test_file/test_options.mjs';
 
 /** @typedef {import('./tools.mjs').Tools} Tools */
 

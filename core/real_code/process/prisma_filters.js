@@ -3,8 +3,8 @@
 import project from 'netsplit:data';
 import { defined_entries, field_of, invalid_query, is_plain_object, to_stored, unsupported_query } from './prisma_values.js';
 
-/** @typedef {import('../prisma_schema.mjs').Model} Model */
-/** @typedef {import('../prisma_schema.mjs').Field} Field */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Field} Field */
 /** @typedef {any[]} Expression */
 
 /** @type {Record<string, string>} */
@@ -17,7 +17,7 @@ const is_empty = ([operator, ...operands]) => operator === 'and' && operands.eve
 /** @type {(expression: Expression) => Expression} */
 const negated = (expression) => is_empty(expression) ? expression : ['not', expression];
 
-/** @type {(model: Model, name: string) => { related: Model, relation: import('../prisma_schema.mjs').Relation }} */
+/** @type {(model: Model, name: string) => { related: Model, relation: import('../project/prisma_schema.mjs').Relation }} */
 export function relation_of(model, name) {
   const { type, relation } = field_of(model, name);
   if (!relation?.own.length) unsupported_query(`the implicit many-to-many relation ${model.name}.${name}`);

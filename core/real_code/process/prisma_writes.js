@@ -7,7 +7,7 @@ import {
   default_value, defined_entries, fail, fail_not_found, field_of, invalid_query, is_plain_object, to_stored, unsupported_query,
 } from './prisma_values.js';
 
-/** @typedef {import('../prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 /** @typedef {import('./connection.js').Scope} Scope */
 /** @typedef {Record<string, any>} Row */
 /** @typedef {any[]} Expression */

@@ -1,19 +1,19 @@
 // Writes a test file for a route, from what the route's code and the schema reveal.
 
 import { dirname, resolve } from 'node:path';
-import { bundle_project } from './bundle.mjs';
-import { call_sites } from './call_sites.mjs';
+import { bundle_project } from '../project/bundle.mjs';
+import { call_sites } from '../project/call_sites.mjs';
 import { stripe_events } from './guessed_events.mjs';
 import { entry_of, provider_events, user_requests } from './guessed_requests.mjs';
 import { all_of, environment, names_in, prisma_rows, supabase_calls, supabase_rows } from './guessed_values.mjs';
-import { InputError, is_file, project_root, read_source, relative_path } from './input.mjs';
-import { escaped } from './modules.mjs';
-import { read_prisma_schema } from './prisma_schema.mjs';
-import { database_advice, database_of } from './runtime/databases.js';
+import { InputError, is_file, project_root, read_source, relative_path } from '../project/input.mjs';
+import { escaped } from '../project/modules.mjs';
+import { read_prisma_schema } from '../project/prisma_schema.mjs';
+import { database_advice, database_of } from '../process/databases.js';
 import { block, entry_lines, filled, key, literal } from './source_text.mjs';
-import { supabase_schema } from './supabase_schema.mjs';
+import { supabase_schema } from '../project/supabase_schema.mjs';
 
-/** @typedef {import('./prisma_schema.mjs').Schema} Schema */
+/** @typedef {import('../project/prisma_schema.mjs').Schema} Schema */
 
 const service_packages = new RegExp('^(resend|nodemailer|postmark|mailgun\\.js|twilio|openai|next-auth|posthog-node|pusher|loops|' +
   'dodopayments|bcrypt|sharp|jsonwebtoken|@upstash/(ratelimit|qstash)|razorpay|multer|(playwright|puppeteer)[-a-z]*|groq-sdk|@anthropic-ai/sdk|firebase-admin|' +
@@ -48,7 +48,7 @@ const response_lines = (code) => [
 const implied_keys = (code, schema) => Object.fromEntries(supabase_calls(code).filter(({ table }) => !schema.models[table]?.has_all_keys)
   .flatMap(({ table, rest }) => all_of(rest, /onConflict: "(?!id")([^"]+)"/g).map((columns) => [table, [columns.split(/,\s*/)]])));
 
-/** @type {(tools: import('./tools.mjs').Tools, file: string, route: string) => Promise<string>} */
+/** @type {(tools: import('../project/tools.mjs').Tools, file: string, route: string) => Promise<string>} */
 export async function new_test_file(tools, file, route) {
   if (!is_file(route)) throw new InputError(`--for: there is no file ${route}; expected a route such as app/api/webhooks/stripe/route.ts`);
   const root = project_root(route);

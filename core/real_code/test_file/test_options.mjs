@@ -2,8 +2,8 @@
 
 import { dirname, resolve } from 'node:path';
 import { runInNewContext } from 'node:vm';
-import { test_file_plugin } from './bundle.mjs';
-import { check_keys, InputError, is_file, project_root, read_source, relative_path, throw_build_error } from './input.mjs';
+import { test_file_plugin } from '../project/bundle.mjs';
+import { check_keys, InputError, is_file, project_root, read_source, relative_path, throw_build_error } from '../project/input.mjs';
 
 /** @typedef {Record<string, any>} Options */
 /**
@@ -35,7 +35,7 @@ const is_record = (value) => typeof value === 'object' && value !== null && !Arr
 
 /**
  * Evaluates the test file, without Node's globals.
- * @type {(tools: import('./tools.mjs').Tools, file: string) => Promise<Options>}
+ * @type {(tools: import('../project/tools.mjs').Tools, file: string) => Promise<Options>}
  */
 export async function options_in(tools, file) {
   const api = `const keep = (kind) => (given) => { globalThis.options = { ...given, kind }; return {}; };

@@ -24,7 +24,7 @@ function installed_version(folder, name) {
  * @returns {Tools}
  */
 export function find_tools(file, settings, needed) {
-  const wanted = Object.entries(read_json(new URL('package.json', import.meta.url)).dependencies);
+  const wanted = Object.entries(read_json(new URL('../package.json', import.meta.url)).dependencies);
   const project = project_root(file);
   const own = resolve(process.env.NETSPLIT_TOOLS || join(settings || project, 'tools'));
   const folder = [own, join(project, 'node_modules', 'netsplit'), project].find((one) => needed === 'esbuild'

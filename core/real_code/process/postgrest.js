@@ -7,7 +7,7 @@ import { call_procedure } from './postgrest_procedures.js';
 import { items_of, query_of, unquoted } from './postgrest_query.js';
 import { new_row, PostgrestError, table_of, throw_failure, to_stored, Unsupported, unsupported_query } from './postgrest_values.js';
 
-/** @typedef {import('../prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 /** @typedef {import('./connection.js').Scope} Scope */
 /** @typedef {Record<string, any>} Row */
 /** @typedef {Record<string, string | undefined>} Preferences  from the header Prefer */

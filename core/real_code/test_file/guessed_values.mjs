@@ -1,10 +1,10 @@
 // Guesses a test's environment, values and initial rows from the text of the project's code.
 
 import { placeholder_id } from './initial_rows.mjs';
-import { untyped_table } from './runtime/stored_values.js';
+import { untyped_table } from '../process/stored_values.js';
 
-/** @typedef {import('./prisma_schema.mjs').Schema} Schema */
-/** @typedef {import('./prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Schema} Schema */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 
 export const amount_names = /credit|amount|quantity|count\b|token|seat|month|day|point|minutes|price$/i;
 /** @type {[RegExp, string][]} */

@@ -12,7 +12,7 @@ import {
 } from './prisma_values.js';
 import { atomic_upsert, create, create_many, find_row, update, update_many, upsert, writes_relations } from './prisma_writes.js';
 
-/** @typedef {import('../prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 /** @typedef {import('./connection.js').Scope} Scope */
 /** @typedef {Record<string, any>} Row */
 /** @typedef {(scope: Scope, model: Model, options: Row) => Promise<any>} Operation */

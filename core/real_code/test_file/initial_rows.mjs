@@ -1,11 +1,11 @@
 // The options of the simulated database: the schema's constraints, and the test file's rows. A column
 // that a row leaves out gets its default or a placeholder, and so does a missing parent row.
 
-import { check_keys, InputError } from './input.mjs';
-import { stored_value } from './runtime/stored_values.js';
+import { check_keys, InputError } from '../project/input.mjs';
+import { stored_value } from '../process/stored_values.js';
 
-/** @typedef {import('./prisma_schema.mjs').Schema} Schema */
-/** @typedef {import('./prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Schema} Schema */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 /** @typedef {Record<string, any>} Row */
 
 const day_before_start = '2025-12-31T00:00:00.000Z';

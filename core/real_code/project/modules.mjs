@@ -7,12 +7,12 @@ import { builtinModules } from 'node:module';
 import { basename, dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { read_source } from './input.mjs';
-import { database_advice, database_of, unsupported_databases } from './runtime/databases.js';
+import { database_advice, database_of, unsupported_databases } from '../process/databases.js';
 
 /** @typedef {import('./bundle.mjs').Project} Project */
 /** @typedef {import('./bundle.mjs').Bundle['clients']} Clients */
 
-export const runtime = fileURLToPath(new URL('runtime', import.meta.url));
+export const runtime = fileURLToPath(new URL('../process', import.meta.url));
 export const escaped = (/** @type {string} */ text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 export const is_library = (/** @type {string} */ path) => path.includes(`${sep}node_modules${sep}`) || path.startsWith(runtime);
 export const from_runtime = (/** @type {string} */ file) => `require(${JSON.stringify(`./${file}`)})`;

@@ -6,7 +6,7 @@ import { refuse, shown } from './host.js';
 import { new_row, PostgrestError, table_of, throw_failure, to_stored, Unsupported, unsupported_query, whole_row } from './postgrest_values.js';
 import { test } from './replacements.js';
 
-/** @typedef {import('../prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 /** @typedef {import('./connection.js').Scope} Scope */
 /** @typedef {Record<string, any>} Row */
 

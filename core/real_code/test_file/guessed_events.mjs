@@ -48,7 +48,7 @@ function with_second_purchase(events) {
 /**
  * @param {string} code
  * @param {Record<string, string>} env
- * @param {import('./prisma_schema.mjs').Schema | null} schema
+ * @param {import('../project/prisma_schema.mjs').Schema | null} schema
  */
 export function stripe_events(code, env, schema) {
   const keys = [...all_of(code, /\bmeta(?:data)?\d*(?:\??\.(\w+)|(?:\?\.)?\["(\w+)"\])/g), ...names_in(all_of(code, /\{([^{}]*)\} = [\w$?.(]*\bmetadata\b/g))];

@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import { is_for_deno, map_deno_imports } from './deno_imports.mjs';
 import { files_read, folders_above, InputError, is_file, read_source, relative_path, throw_build_error } from './input.mjs';
 import { from_runtime, generated, is_library, provide_platform, replace_modules, replace_prisma, runtime } from './modules.mjs';
-import { database_of } from './runtime/databases.js';
+import { database_of } from '../process/databases.js';
 
 /**
  * @typedef {object} Project
@@ -133,5 +133,5 @@ export async function bundle_project(tools, project) {
  * esbuild names each module by its path, which would make the bundle depend on the temporary folder.
  * @param {string} code
  */
-const without_paths = (code) => code.replace(/^\/\/ .*$/gm, (line) => /runtime|node_modules|netsplit-|generated:/.test(line) ? '' : line)
+const without_paths = (code) => code.replace(/^\/\/ .*$/gm, (line) => /process\/|node_modules|netsplit-|generated:/.test(line) ? '' : line)
   .replace(/(= __(?:commonJS|esm)\(\{\n\s*)(async )?(["']).*\3(?=\((exports\w*(, module\w*)?)?\) \{$)/gm, '$1$2"module"');

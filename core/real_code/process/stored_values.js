@@ -2,7 +2,7 @@
 // JSON is a string with the key order of jsonb, and a number that is no integer is { decimal: "1.5" }.
 // A column of the type Any holds an object or an array as { json: "…" }.
 
-/** @typedef {import('../prisma_schema.mjs').Field} Field */
+/** @typedef {import('../project/prisma_schema.mjs').Field} Field */
 /** @typedef {{ invalid: (why: string) => never, unsupported: (why: string) => never }} Failures */
 
 const digits_max = 15;  // a double keeps this many
@@ -53,7 +53,7 @@ export function stored_value(field, enums, value, failures) {
   }
 }
 
-/** @type {(name: string) => import('../prisma_schema.mjs').Model} A table that no schema declares. */
+/** @type {(name: string) => import('../project/prisma_schema.mjs').Model} A table that no schema declares. */
 export const untyped_table = (name) => ({
   name, client_name: name, is_untyped: true, keys: { [`${name}_pkey`]: ['id'] }, primary_key: ['id'],
   assumptions: [`${name} is in no schema, so it has no constraint but a unique id`],

@@ -1,8 +1,8 @@
 // The Stripe account of a test: one customer who buys once, and the objects as they are after each event.
 // An object has the fields of API versions both before and after 2025-03-31, which moved some of them.
 
-import { check_keys, InputError } from './input.mjs';
-import { start_ms } from './runtime/host.js';
+import { check_keys, InputError } from '../project/input.mjs';
+import { start_ms } from '../process/host.js';
 
 /** @typedef {Record<string, any>} StripeObject */
 

@@ -6,8 +6,8 @@ import { randomUUID } from './crypto.js';
 import { host } from './host.js';
 import { stored_value, untyped_table } from './stored_values.js';
 
-/** @typedef {import('../prisma_schema.mjs').Field} Field */
-/** @typedef {import('../prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Field} Field */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 /** @typedef {Record<string, any>} Row */
 
 // The statuses are those of mapSQLtoHTTP in PostgREST's Error.hs.

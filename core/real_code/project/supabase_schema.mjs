@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { folders_above, is_file, project_root, read_source } from './input.mjs';
-import { untyped_table } from './runtime/stored_values.js';
+import { untyped_table } from '../process/stored_values.js';
 import { add_foreign_key, new_table, read_migrations } from './sql_schema.mjs';
 
 /** @typedef {import('./prisma_schema.mjs').Schema} Schema */

@@ -6,8 +6,8 @@ import { randomUUID } from './crypto.js';
 import { refuse } from './host.js';
 import { stored_value } from './stored_values.js';
 
-/** @typedef {import('../prisma_schema.mjs').Model} Model */
-/** @typedef {import('../prisma_schema.mjs').Field} Field */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Field} Field */
 
 class PrismaError extends Error {
   /** @type {string} */

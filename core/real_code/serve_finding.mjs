@@ -8,7 +8,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { InputError, project_root } from './input.mjs';
+import { InputError, project_root } from './project/input.mjs';
 
 const opener = `(async () => {
   const text = await (await fetch('finding.json')).text();

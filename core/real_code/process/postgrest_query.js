@@ -4,7 +4,7 @@
 import project from 'netsplit:data';
 import { field_of, from_stored, PostgrestError, table_of, to_stored, unsupported_query, whole_row } from './postgrest_values.js';
 
-/** @typedef {import('../prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 /** @typedef {Record<string, any>} Row */
 /** @typedef {[string, string][]} Parameters */
 /** @typedef {{ statement: Row, shape: (row: Row) => Row }} Query  `shape` turns a stored row into the response's */

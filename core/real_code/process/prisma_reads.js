@@ -5,7 +5,7 @@ import { execute } from './connection.js';
 import { order_of, relation_of, where_of } from './prisma_filters.js';
 import { defined_entries, field_of, from_stored, unsupported_query } from './prisma_values.js';
 
-/** @typedef {import('../prisma_schema.mjs').Model} Model */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 /** @typedef {import('./connection.js').Scope} Scope */
 /** @typedef {Record<string, any>} Row */
 

@@ -2,11 +2,11 @@
 
 import { all_of, amount_names, compared_text, model_named_by, names_in, value_named } from './guessed_values.mjs';
 import { placeholder_id } from './initial_rows.mjs';
-import { InputError, read_source } from './input.mjs';
+import { InputError, read_source } from '../project/input.mjs';
 import { literal } from './source_text.mjs';
 import { defined_routes } from './test_options.mjs';
 
-/** @typedef {import('./prisma_schema.mjs').Schema | null} Schema */
+/** @typedef {import('../project/prisma_schema.mjs').Schema | null} Schema */
 /** @typedef {{ options: Record<string, string>, is_function?: boolean }} Entry */
 
 // A field with such a name identifies one action, so a second request with the same value is a duplicate.
