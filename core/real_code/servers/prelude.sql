@@ -1,0 +1,90 @@
+-- Makes a new PostgreSQL deterministic. Its clocks read settings that postgres_session.mjs sends
+-- before each statement, and its UUIDs come from the seeded random().
+--
+-- A function reports each use of such an input with a message of the level INFO, which always reaches
+-- the client, even if the transaction fails. postgres_session.mjs reads and removes these messages.
+CREATE SCHEMA netsplit;
+GRANT USAGE ON SCHEMA netsplit TO PUBLIC;
+
+CREATE FUNCTION netsplit.time_of(setting text) RETURNS timestamptz STABLE LANGUAGE plpgsql AS $$
+BEGIN
+  RAISE INFO 'clock' USING ERRCODE = 'NS000';
+  RETURN coalesce(nullif(current_setting(setting, true), ''), '2025-12-31 00:00:00Z');
+END $$;
+
+-- A built-in function is called by its number, so it must be renamed instead of replaced.
+ALTER FUNCTION pg_catalog.now() RENAME TO real_now;
+ALTER FUNCTION pg_catalog.transaction_timestamp() RENAME TO real_transaction_timestamp;
+ALTER FUNCTION pg_catalog.statement_timestamp() RENAME TO real_statement_timestamp;
+ALTER FUNCTION pg_catalog.clock_timestamp() RENAME TO real_clock_timestamp;
+ALTER FUNCTION pg_catalog.age(timestamptz) RENAME TO real_age;
+ALTER FUNCTION pg_catalog.age(timestamp) RENAME TO real_age;
+ALTER FUNCTION pg_catalog.random() RENAME TO real_random;
+ALTER FUNCTION pg_catalog.gen_random_uuid() RENAME TO real_gen_random_uuid;
+ALTER FUNCTION pg_catalog.pg_sleep(float8) RENAME TO real_sleep;
+
+CREATE FUNCTION pg_catalog.now() RETURNS timestamptz STABLE
+  RETURN netsplit.time_of('netsplit.transaction_time');
+CREATE FUNCTION pg_catalog.transaction_timestamp() RETURNS timestamptz STABLE RETURN now();
+CREATE FUNCTION pg_catalog.statement_timestamp() RETURNS timestamptz STABLE
+  RETURN netsplit.time_of('netsplit.statement_time');
+CREATE FUNCTION pg_catalog.clock_timestamp() RETURNS timestamptz RETURN statement_timestamp();
+
+-- sql_text.mjs turns each of these keywords into a call.
+CREATE FUNCTION pg_catalog."current_timestamp"(int DEFAULT 6) RETURNS timestamptz STABLE
+  RETURN CASE WHEN $1 = 0 THEN now()::timestamptz(0) ELSE now() END;
+CREATE FUNCTION pg_catalog."localtimestamp"(int DEFAULT 6) RETURNS timestamp STABLE
+  RETURN "current_timestamp"($1)::timestamp;
+CREATE FUNCTION pg_catalog."current_time"(int DEFAULT 6) RETURNS timetz STABLE
+  RETURN "current_timestamp"($1)::timetz;
+CREATE FUNCTION pg_catalog."localtime"(int DEFAULT 6) RETURNS time STABLE
+  RETURN "current_timestamp"($1)::time;
+CREATE FUNCTION pg_catalog."current_date"() RETURNS date STABLE RETURN now()::date;
+CREATE FUNCTION pg_catalog.age(timestamptz) RETURNS interval STABLE
+  RETURN age("current_date"()::timestamptz, $1);
+CREATE FUNCTION pg_catalog.age(timestamp) RETURNS interval STABLE
+  RETURN age("current_date"()::timestamp, $1);
+
+CREATE FUNCTION pg_catalog.random() RETURNS float8 LANGUAGE plpgsql AS $$
+BEGIN
+  RAISE INFO 'random' USING ERRCODE = 'NS000';
+  RETURN real_random();
+END $$;
+CREATE FUNCTION pg_catalog.gen_random_uuid() RETURNS uuid
+  RETURN overlay(overlay(md5(random()::text) PLACING '4' FROM 13) PLACING 'a' FROM 17)::uuid;
+
+-- The search lets other requests run between any two statements anyway.
+CREATE FUNCTION pg_catalog.pg_sleep(float8) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
+
+-- Waits until the search lets this session continue; see PostgresSession.resume().
+CREATE FUNCTION netsplit.pause(reason text DEFAULT 'pause') RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  IF current_setting('netsplit.pauses', true) IN ('functions', 'all') THEN
+    RAISE INFO '%', reason USING ERRCODE = 'NS000';
+    PERFORM pg_advisory_lock(1314084945, pg_backend_pid());
+    PERFORM pg_advisory_unlock(1314084945, pg_backend_pid());
+  END IF;
+  RETURN true;
+END $$;
+
+-- A statement outside a transaction block pauses once between its writes and its commit.
+CREATE FUNCTION netsplit.before_commit() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  IF current_setting('netsplit.pauses', true) = 'all' THEN
+    PERFORM netsplit.pause('commit'), set_config('netsplit.pauses', 'functions', true);
+  END IF;
+  RETURN NULL;
+END $$;
+
+CREATE FUNCTION netsplit.before_write() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  RAISE INFO 'write %', TG_RELID USING ERRCODE = 'NS000';
+  RETURN NULL;
+END $$;
+
+CREATE FUNCTION netsplit.detect_deadlocks() RETURNS text SECURITY DEFINER
+  RETURN set_config('deadlock_timeout', '1ms', false);
+
+CREATE ROLE postgres LOGIN CREATEROLE;
+ALTER DATABASE postgres OWNER TO postgres;
+ALTER SCHEMA public OWNER TO postgres;
