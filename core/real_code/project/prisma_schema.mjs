@@ -1,153 +1,315 @@
-// Reads the models of a Prisma schema. The connection's URL and all else stay behind.
+// Reads a project's Prisma schema, and derives SQL from it, with the WebAssembly builds of Prisma 7's
+// own parser and schema engine. A schema for Prisma 5 or 6 first loses what Prisma 7 rejects, such
+// as the connection's URL.
 
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { folders_above, InputError, is_file, read_source, relative_path } from './input.mjs';
 
+/** @typedef {import('./tools.mjs').Tools} Tools */
+/** @typedef {{ query: (statement: any) => Promise<any> }} Client */
+/** @typedef {[path: string, text: string]} File */
+/** @typedef {{ file_name: string, start: number, end: number, text: string, is_warning: boolean }} Diagnostic */
 /**
- * @typedef {object} Field
- * @property {string} type  a scalar type, an enum or a model
- * @property {boolean} is_list
- * @property {boolean} is_optional
- * @property {{ value: any } | { call: string, offset_ms?: number }} [default]
- * @property {string} [sql_type]
- * @property {string[]} [choices]  the values that a check allows
- * @property {boolean} [is_updated_at]
- * @property {number | null} scale  the digits after the point; null for a float
- * @property {Relation} [relation]
- */
-/**
- * @typedef {object} Relation  both lists are empty for an implicit many-to-many relation
- * @property {string[]} own  the columns of this model
- * @property {string[]} other  the columns of the related model
- * @property {boolean} holds_key  this model has the foreign key
- * @property {string} onDelete
+ * @typedef {object} Field  of a scalar or an enum type
  * @property {string} name
+ * @property {string} column
+ * @property {string} type
+ * @property {boolean} is_updated_at
+ * @property {boolean} has_default
+ * @property {unknown} [default_value]  a literal, as the column holds it
  */
+/** @typedef {{ name: string, client_name: string, schema: string, table: string, fields: Field[] }} Model */
 /**
- * @typedef {object} Model
- * @property {string} name
- * @property {string} client_name  as in prisma.orderItem
- * @property {Record<string, Field>} fields
- * @property {Record<string, string[]>} keys  the columns of each unique key, by its name in `where`
- * @property {string[]} [primary_key]  this and the following are only for Supabase
- * @property {Record<string, { columns: string[], where: any[], caseless?: string[] }>} [partial_keys]
- * @property {Record<string, any[]>} [checks]  the expression of each constraint
- * @property {string[]} [assumptions]  what a verdict says if the handler uses the table
- * @property {boolean} [is_untyped]
- * @property {boolean} [has_all_keys]
+ * @typedef {object} Schema
+ * @property {string} folder  in which the folder "migrations" would be
+ * @property {string} provider  as the project declares it
+ * @property {string} [output]  the folder of the generated client
+ * @property {Model[]} models
+ * @property {File[]} files  as Prisma 7 accepts them
+ * @property {{ models: any[], enums: any[] }} datamodel  in Prisma's format, DMMF
+ * @property {string[]} preview_features
+ * @property {number} version  the major version of Prisma that the project is written for
  */
-/** @typedef {{ models: Record<string, Model>, enums: Record<string, string[]>, provider: string, output?: string }} Schema */
 
-/** @type {(node: any) => any} */
-function value_of(node) {
-  if (node?.type === 'array') return (node.args ?? []).map(value_of);
-  if (node?.type === 'function') return { call: node.name, argument: value_of(node.params?.[0]) };
-  return typeof node === 'string' && node.startsWith('"') ? JSON.parse(node) : node;
-}
-
-/** @type {(attribute: any) => Record<string, any>} The unnamed argument has the key "first". */
-const arguments_of = (attribute) => Object.fromEntries((attribute?.args ?? []).map((/** @type {any} */ { value }, /** @type {number} */ i) =>
-  value?.type === 'keyValue' ? [value.key, value_of(value.value)] : [i === 0 ? 'first' : 'second', value_of(value)]));
-
-/** @type {(list: any[]) => string[]} A column may have options, as in `title(sort: Desc)`. */
-const column_names = (list) => list.map((one) => one.call ?? one);
-
-/** @type {(type: string, given: any) => Field['default']} */
-function default_of(type, given) {
-  if (given?.call) return { call: given.call === 'dbgenerated' && /uuid/.test(given.argument) ? 'uuid' : given.call };
-  if (Array.isArray(given)) return { value: given.map((one) => /** @type {any} */ (default_of(type, one)).value) };
-  if (type === 'Json') return { value: JSON.parse(given) };
-  return { value: type === 'Boolean' ? String(given) === 'true' : ['Int', 'Float', 'BigInt'].includes(type) ? Number(given) : given };
-}
-
-/** @type {(node: any, model_names: string[]) => Field} */
-function field_of({ fieldType, array, optional, attributes = [] }, model_names) {
-  const attribute = (/** @type {string} */ name) => attributes.find((/** @type {any} */ one) => one.name === name);
-  const type = typeof fieldType === 'string' ? fieldType : 'Unsupported';
-  const scale = type === 'Float' ? null : type === 'Decimal' ? Number(arguments_of(attribute('Decimal')).second ?? 30) : 0;
-  /** @type {Field} */
-  const field = { type, is_list: Boolean(array), is_optional: Boolean(optional), scale };
-  if (attribute('updatedAt')) field.is_updated_at = true;
-  const { first, value = first } = arguments_of(attribute('default'));
-  if (value !== undefined) field.default = default_of(type, value);
-  if (model_names.includes(type)) {
-    const { first: label = '', name = label, fields = [], references = [], onDelete } = arguments_of(attribute('relation'));
-    field.relation = { name, own: fields, other: references, holds_key: fields.length > 0, onDelete: onDelete ?? (optional ? 'SetNull' : 'Restrict') };
-  }
-  return field;
-}
-
-/** @type {(node: any, model_names: string[]) => Model} */
-function model_of({ name, properties }, model_names) {
-  /** @type {Model} */
-  const model = { name, client_name: name[0].toLowerCase() + name.slice(1), fields: {}, keys: {} };
-  const is_key = (/** @type {any} */ attribute) => attribute.name === 'id' || attribute.name === 'unique';
-  for (const node of properties) {
-    if (node.type === 'field') {
-      model.fields[node.name] = field_of(node, model_names);
-      if (node.attributes?.some(is_key)) model.keys[node.name] = [node.name];
-    } else if (node.type === 'attribute' && is_key(node)) {
-      const { first, fields = first, name: key_name } = arguments_of(node);
-      model.keys[key_name ?? column_names(fields).join('_')] = column_names(fields);
-    }
-  }
-  return model;
-}
-
-/** @param {Record<string, Model>} models */
-function link_back_relations(models) {
-  for (const model of Object.values(models)) {
-    for (const { type, relation } of Object.values(model.fields)) {
-      if (!relation || relation.holds_key) continue;
-      const opposite = Object.values(models[type].fields).find((field) =>
-        field.type === model.name && field.relation?.holds_key && field.relation.name === relation.name)?.relation;
-      Object.assign(relation, { own: opposite?.other ?? [], other: opposite?.own ?? [] });
-    }
-  }
-}
+const is_folder = (/** @type {string} */ path) => existsSync(path) && statSync(path).isDirectory();
 
 /** @type {(path: string) => string[]} */
-const schema_files = (path) => !statSync(path).isDirectory() ? [path]
-  : readdirSync(path).sort().map((name) => join(path, name)).filter((one) => one.endsWith('.prisma') || statSync(one).isDirectory()).flatMap(schema_files);
-
-/** @type {(root: string) => string | undefined} */
-function find_schema(root) {
-  const named = ['prisma.config.ts', 'package.json'].map((name) => join(root, name)).filter(is_file)
-    .map((file) => /\bschema"?\s*:\s*["']([^"']+)["']/.exec(read_source(file))?.[1] ?? '');
-  // In a monorepo, another package has the schema.
-  const packages = folders_above(join(root, 'package.json')).slice(0, 3).map((folder) => join(folder, 'packages')).filter((path) => existsSync(path) && !is_file(path))
-    .flatMap((folder) => readdirSync(folder).sort().map((name) => join(folder, name)));
-  const usual = [root, join(root, 'src'), ...packages].flatMap((folder) => ['prisma/schema.prisma', 'schema.prisma', 'prisma/schema'].map((name) => join(folder, name)));
-  return [...named.filter((name) => name.includes('prisma')).map((name) => resolve(root, name)), ...usual].find(existsSync);
+function schema_files(path) {
+  if (!is_folder(path)) return is_file(path) && !/\.(sql|ts)$/.test(path) ? [path] : [];
+  return readdirSync(path)
+    .filter((name) => name !== 'node_modules' && !name.startsWith('.'))
+    .sort()
+    .map((name) => join(path, name))
+    .filter((one) => one.endsWith('.prisma') || (is_folder(one) && !is_generated(one)))
+    .flatMap(schema_files);
 }
 
-/** @type {(tools: import('./tools.mjs').Tools, root: string, path?: string) => Schema | null} */
-export function read_prisma_schema(tools, root, path = find_schema(root)) {
-  if (!path) return null;
-  if (!existsSync(path)) throw new InputError(`${relative_path('', path)}: there is no such schema`);
-  const files = schema_files(path).filter((file) => !/\.(sql|ts)$/.test(file));
-  if (files.length === 0) return null;
-  const blocks = files.flatMap((file) => {
-    try {
-      return tools.require('@mrleebo/prisma-ast').getSchema(read_source(file)).list.map((/** @type {any} */ block) => ({ ...block, file }));
-    } catch (error) {
-      const { token, message } = /** @type {any} */ (error);
-      throw new InputError(`${relative_path('', file)}:${token?.startLine || 1}: the schema cannot be read: ${String(message).split('\n')[0]}`);
-    }
-  });
-  const of_type = (/** @type {string} */ type) => blocks.filter((block) => block.type === type);
-  const setting = (/** @type {any} */ block, /** @type {string} */ key) =>
-    value_of(block?.assignments.find((/** @type {any} */ one) => one.key === key)?.value);
-  const names = of_type('model').map(({ name }) => name);
-  const models = Object.fromEntries(of_type('model').map((node) => [node.name, model_of(node, names)]));
-  link_back_relations(models);
-  const enums = Object.fromEntries(of_type('enum').map(({ name, enumerators }) =>
-    [name, enumerators.filter((/** @type {any} */ one) => one.type === 'enumerator').map((/** @type {any} */ one) => one.name)]));
-  const generator = of_type('generator').find((block) => /^prisma-client/.test(setting(block, 'provider')));
-  const output = setting(generator, 'output');
-  return {
-    models, enums, provider: String(setting(of_type('datasource')[0], 'provider')).replace(/^postgres$/, 'postgresql'),
-    output: typeof output === 'string' ? resolve(dirname(generator.file), output) : undefined,
+/** A generated client holds a copy of the schema. */
+const is_generated = (/** @type {string} */ folder) => is_file(join(folder, 'index.d.ts'));
+
+/** @type {(folder: string) => string[]} The places of a package's schema. */
+function usual_places(folder) {
+  const named = ['prisma.config.ts', 'prisma.config.js', 'prisma.config.mjs', 'package.json']
+    .map((name) => join(folder, name))
+    .filter(is_file)
+    .flatMap((file) => /\bschema"?\s*:\s*["']([^"']+)["']/.exec(read_source(file))?.[1] ?? [])
+    .filter((name) => name.endsWith('.prisma') || is_folder(resolve(folder, name)));
+  // A configuration may compute its path, so the whole folder counts.
+  const usual = ['prisma/schema', 'prisma', 'prisma/schema.prisma', 'schema.prisma'];
+  return [...named, ...usual].map((one) => resolve(folder, one));
+}
+
+/** @type {(path: string) => boolean} A folder may also hold one schema for each database. */
+function is_one_schema(path) {
+  const has_datasource = (/** @type {string} */ file) =>
+    /^\s*datasource\s/m.test(read_source(file));
+  return is_file(path) || schema_files(path).filter(has_datasource).length === 1;
+}
+
+/** @type {(root: string) => string | undefined} In a monorepo, another package has the schema. */
+function find_schema(root) {
+  const packages = folders_above(join(root, 'package.json'))
+    .slice(0, 3)
+    .map((folder) => join(folder, 'packages'))
+    .filter(is_folder)
+    .flatMap((folder) =>
+      readdirSync(folder)
+        .sort()
+        .map((name) => join(folder, name)),
+    );
+  for (const folder of [root, join(root, 'src'), ...packages]) {
+    const found = usual_places(folder).find(is_one_schema);
+    if (found) return found;
+  }
+}
+
+const obsolete = /^The datasource property `\w+` is no longer supported/;
+const only_elsewhere =
+  /^Native type|^Invalid argument for type|is not supported for postgresql|not supported (with|in|on|by) the current connector/;
+
+/**
+ * Edits the files where Prisma's diagnostics point, and keeps their lines.
+ * @type {(parser: any, files: File[], features: string[], is_converted: boolean) => void}
+ */
+function adapt(parser, files, features, is_converted) {
+  /** @type {(message: string, source: string) => string | undefined} */
+  const replacement = (message, source) => {
+    if (/^The preview feature .* is not known/.test(message)) return JSON.stringify(features);
+    if (/Views cannot have primary keys/.test(message)) return source.replace('@id', '@unique');
+    if (is_converted && /length argument is not supported/.test(message))
+      return source.replace(/length:\s*\d+\s*,?/g, '').replaceAll('()', '');
+    if (obsolete.test(message) || (is_converted && only_elsewhere.test(message))) return '';
   };
+  for (;;) {
+    /** @type {Diagnostic[]} */
+    const diagnostics = JSON.parse(parser.lint(JSON.stringify(files)));
+    const errors = diagnostics.filter((one) => !one.is_warning).sort((a, b) => b.start - a.start);
+    if (errors.length === 0) return;
+    /** @type {Map<File, number>} From this offset on, the file has changed. */
+    const edited = new Map();
+    let problem = '';
+    for (const { file_name, start, end, text: message } of errors) {
+      const file = files.find(([path]) => path === file_name) ?? files[0];
+      const [path, text] = file;
+      const source = text.slice(start, end);
+      const better = replacement(message, source)?.trimEnd().concat(source.replace(/[^\n]/g, ''));
+      problem = `${relative_path('', path)}:${text.slice(0, start).split('\n').length}: ${message}`;
+      if (better === undefined || better === source || end > (edited.get(file) ?? end)) continue;
+      file[1] = text.slice(0, start) + better + text.slice(end);
+      edited.set(file, start);
+    }
+    if (edited.size === 0) throw new InputError(problem.split('\n')[0]);
+  }
+}
+
+/** @type {(datamodel: Schema['datamodel'], field: any) => Field} */
+function field_of({ enums }, { name, dbName, type, isUpdatedAt, hasDefaultValue, default: given }) {
+  const values = enums.find((one) => one.name === type)?.values;
+  /** @type {(value: any) => unknown} */
+  const stored = (value) => {
+    if (Array.isArray(value)) return value.map(stored);
+    if (type === 'Json') return JSON.parse(value);
+    return values?.find((/** @type {any} */ one) => one.name === value)?.dbName ?? value;
+  };
+  const is_literal = hasDefaultValue && given !== undefined && !given.name;
+  return {
+    name,
+    column: dbName ?? name,
+    type,
+    is_updated_at: isUpdatedAt,
+    has_default: hasDefaultValue,
+    ...(is_literal && { default_value: stored(given) }),
+  };
+}
+
+/** @type {(places: string[]) => number} The version in the nearest package.json that has one. */
+function declared_version(places) {
+  const folders = places.flatMap((place) => folders_above(join(place, 'package.json')));
+  for (const file of folders.map((folder) => join(folder, 'package.json')).filter(is_file)) {
+    const version = /"(?:@prisma\/client|prisma)"\s*:\s*"[\^~>= ]*(\d+)/.exec(read_source(file));
+    if (version) return Number(version[1]);
+  }
+  return 6;
+}
+
+/**
+ * Returns null if the project has no Prisma schema.
+ * @param {Tools} tools
+ * @param {string} root
+ * @param {string} [path]  the option schema; if it holds only SQL, the usual places are searched
+ * @param {boolean} [assume_postgres]  converts a schema for another database
+ * @returns {Schema | null}
+ */
+export function read_prisma_schema(tools, root, path, assume_postgres = false) {
+  if (path && !existsSync(path))
+    throw new InputError(`${relative_path('', path)}: there is no such schema`);
+  const place = path && schema_files(path).length > 0 ? resolve(path) : find_schema(root);
+  if (!place) return null;
+  const parser = tools.require('@prisma/prisma-schema-wasm');
+  /** @type {File[]} */
+  const files = schema_files(place).map((file) => [file, read_source(file)]);
+  const { config } = JSON.parse(parser.get_config(JSON.stringify({ prismaSchema: files })));
+  const { datasources, generators } = config;
+  const provider = datasources[0]?.activeProvider;
+  const is_converted = assume_postgres && provider !== 'postgresql';
+  for (const file of is_converted ? files : [])
+    file[1] = file[1].replace(new RegExp(`(provider\\s*=\\s*)"${provider}"`), '$1"postgresql"');
+  const generator = generators.find((/** @type {any} */ one) =>
+    /^prisma-client(-js|-ts)?$/.test(one.provider.value),
+  );
+  const preview_features = generator?.previewFeatures ?? [];
+  adapt(parser, files, preview_features, is_converted);
+  if (!provider) throw new InputError(`${relative_path('', place)}: the schema has no datasource`);
+
+  /** @type {Schema['datamodel']} */
+  const datamodel = JSON.parse(parser.get_datamodel(JSON.stringify({ prismaSchema: files })));
+  const home = dirname(datasources[0].sourceFilePath);
+  const output = generator?.output?.value;
+  return {
+    folder: [home, dirname(home)].find((one) => is_folder(join(one, 'migrations'))) ?? home,
+    provider,
+    output: output ? resolve(dirname(generator.sourceFilePath), output) : undefined,
+    models: datamodel.models.map(({ name, dbName, schema, fields }) => ({
+      name,
+      client_name: name[0].toLowerCase() + name.slice(1),
+      schema: schema ?? 'public',
+      table: dbName ?? name,
+      fields: fields
+        .filter((/** @type {any} */ field) => field.kind !== 'object')
+        .map((/** @type {any} */ field) => field_of(datamodel, field)),
+    })),
+    files,
+    datamodel,
+    preview_features,
+    version: declared_version([home, root]),
+  };
+}
+
+/** @type {Promise<any> | undefined} */
+let schema_engine;
+
+/** @type {(tools: Tools) => Promise<any>} The package's entry point needs a bundler. */
+async function load_schema_engine(tools) {
+  const path = /** @type {NodeJS.Require} */ (tools.require).resolve(
+    '@prisma/schema-engine-wasm/schema_engine_bg',
+  );
+  const bindings = await import(pathToFileURL(path).href);
+  const { instance } = await WebAssembly.instantiate(readFileSync(path.replace(/js$/, 'wasm')), {
+    './schema_engine_bg.js': bindings,
+  });
+  const set_message = (/** @type {string} */ message) => {
+    throw new InputError(`Prisma's schema engine has failed: ${message}`);
+  };
+  Object.assign(globalThis, { PRISMA_WASM_PANIC_REGISTRY: { set_message } });
+  bindings.__wbg_set_wasm(instance.exports);
+  /** @type {Function} */ (instance.exports.__wbindgen_start)();
+  return bindings.SchemaEngine;
+}
+
+/** @type {(tools: Tools, client: Client) => Promise<object>} */
+async function adapter_over(tools, client) {
+  const { ColumnTypeEnum, bindMigrationAwareSqlAdapterFactory } = tools.require(
+    '@prisma/driver-adapter-utils',
+  );
+  const factory = new (tools.require('@prisma/adapter-pg').PrismaPg)({});
+  const adapter = await factory.connect();
+  // The adapter rejects the type "char" of PostgreSQL's catalog, so it gets to see text.
+  const { CHAR, TEXT } = tools.require('pg').types.builtins;
+  const query_raw = adapter.queryRaw;
+  adapter.queryRaw = async (/** @type {object} */ statement) => {
+    /** @type {number[]} */
+    let types = [];
+    const query = async (/** @type {object} */ config) => {
+      const { fields, rows } = await client.query(config);
+      types = fields.map((/** @type {any} */ field) => field.dataTypeID);
+      for (const field of fields) if (field.dataTypeID === CHAR) field.dataTypeID = TEXT;
+      return { fields, rows };
+    };
+    const result = await query_raw.call(
+      Object.create(adapter, { client: { value: { query } } }),
+      statement,
+    );
+    for (const [i, type] of types.entries())
+      if (type === CHAR) result.columnTypes[i] = ColumnTypeEnum.Character;
+    return result;
+  };
+  factory.connect = async () => adapter;
+  return bindMigrationAwareSqlAdapterFactory(factory);
+}
+
+/** @type {(tools: Tools, schema: Schema, client: Client, from: string) => Promise<string>} */
+async function migration_to(tools, schema, client, from) {
+  const SchemaEngine = await (schema_engine ??= load_schema_engine(tools));
+  const adapter = await adapter_over(tools, client);
+  const engine = await SchemaEngine.new({ datamodels: schema.files }, () => {}, adapter);
+  const files = schema.files.map(([path, content]) => ({ path, content }));
+  const { stdout } = await engine.diff({
+    from: { tag: from, files, configDir: schema.folder },
+    to: { tag: 'schemaDatamodel', files },
+    script: true,
+    exitCode: null,
+    filters: { externalTables: [], externalEnums: [] },
+  });
+  return stdout;
+}
+
+/** @type {(tools: Tools, schema: Schema) => Promise<string>} The SQL that creates the schema. */
+export function prisma_sql(tools, schema) {
+  // The engine asks only whether the schema "public" exists, and for the server's version.
+  const types = { exists: 16, version: 25, numeric_version: 23 };
+  const fields = Object.entries(types).map(([name, dataTypeID]) => ({ name, dataTypeID }));
+  const query = async () => ({ fields, rows: [[true, 'PostgreSQL 14.0', 140000]] });
+  return migration_to(tools, schema, { query }, 'empty');
+}
+
+/**
+ * If the migrated database lacks a table, a column or an enum's value, the project uses
+ * `prisma db push`. The result is then the SQL of that command, except that it drops no table or
+ * type. Otherwise it is empty, because the migrations may deliberately differ from the schema.
+ * @type {(tools: Tools, schema: Schema, client: Client) => Promise<string>}
+ */
+export async function prisma_drift(tools, schema, client) {
+  const { rows } = await client.query(`
+    SELECT concat_ws('.', nspname, relname, attname) AS name
+    FROM pg_attribute JOIN pg_class c ON c.oid = attrelid JOIN pg_namespace n ON n.oid = relnamespace
+    UNION ALL SELECT concat_ws('.', typname, enumlabel) FROM pg_enum JOIN pg_type t ON t.oid = enumtypid`);
+  const present = new Set(rows.map((/** @type {any} */ row) => row.name));
+  const needed = [
+    ...schema.models.flatMap((one) =>
+      one.fields.map(({ column }) => [one.schema, one.table, column]),
+    ),
+    ...schema.datamodel.enums.flatMap((one) =>
+      one.values.map((/** @type {any} */ value) => [
+        one.dbName ?? one.name,
+        value.dbName ?? value.name,
+      ]),
+    ),
+  ];
+  if (needed.every((path) => present.has(path.join('.')))) return '';
+  const sql = await migration_to(tools, schema, client, 'schemaDatasource');
+  if (!/^-- (CreateTable|CreateEnum|AlterEnum)$|\bADD COLUMN\b/m.test(sql)) return '';
+  const steps = sql.split(/^(?=-- [A-Z]\w+$)/m);
+  return steps.filter((step) => !/^-- Drop(Table|Enum|Extension|View)\n/.test(step)).join('');
 }
