@@ -1,43 +1,47 @@
-// The real packages ioredis and redis, against the simulated Redis and against a real one.
+// The real packages ioredis, redis and @upstash/redis, against a private Redis server.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import test from 'node:test';
-import { LoopbackServer, find_program, is_long_run } from '../parts/loopback_server.mjs';
-import { here, netsplit, printed, write, write_endpoint } from './harness.mjs';
-import { clients_of, run_program } from './oracle/redis_programs.mjs';
+import { netsplit, printed, write_endpoint } from './harness.mjs';
 
-const program = find_program('redis-server');
-if (!program) console.log('SKIPPED: the comparison with Redis needs its server (Debian: redis-server)');
+test('each client gets its own types of reply, in both protocols and over REST', () => {
+  const file = write_endpoint(`import IoRedis from "ioredis"; import { createClient } from "redis"; import { Redis } from "@upstash/redis";
+    export async function POST() {
+      const print = (value) => console.log(JSON.stringify(value));
+      for (const protocol of [2, 3]) {
+        const io = new IoRedis("redis://user:password@cache.example:6380/" + protocol, { protocol });
+        const node = await createClient({ url: "rediss://cache.example", database: protocol, RESP: protocol }).connect();
+        io.defineCommand("twice", { numberOfKeys: 1, lua: "return redis.call('hincrby', KEYS[1], 'n', 2)" });
+        await io.multi().hset("h", "name", "é").zadd("z", 1.5, "m").set("b", Buffer.from([255, 0])).exec();
+        await node.watch("h");
+        print([await io.twice("h"), await io.twice("h"), await node.hGetAll("h"), await node.zScore("z", "m"),
+          [...await io.getBuffer("b")], await node.multi().del("h").exec().catch((error) => error.constructor.name)]);
+        await Promise.all([io.quit(), node.close()]);
+      }
+      const rest = new Redis({ url: "https://test.upstash.io", token: "test" });
+      print([await rest.multi().hset("h", { user: { name: "é" } }).hgetall("h").exec(),
+        await Promise.all([rest.get("missing"), rest.get("initial"), rest.eval("return {1, ARGV[1]}", [], ["OK"])]),
+        await rest.incr("h").catch((error) => /WRONGTYPE/.test(error.message))]);
+      return new Response();
+    }`, 'redis: { initial: "text" },');
+  const over_socket = '[2,4,{"n":"4","name":"é"},1.5,[255,0],"WatchError"]';
+  assert.deepEqual(printed(file), [over_socket, over_socket, '[[1,{"user":{"name":"é"}}],[null,"text",[1,"OK"]],true]']);
+});
 
-test('random programs have the same results', { skip: !program }, async () => {
-  write('programs.mjs', readFileSync(here('oracle/redis_programs.mjs'), 'utf8'));
-  const server = new LoopbackServer({
-    program, port_count: 1, ready: /Ready to accept connections/, options_for: ([port]) => ['--bind', '127.0.0.1', '--port', port, '--save', ''],
-  });
-  await server.start();
-  const [require, url] = [createRequire(here('shop/package.json')), `redis://127.0.0.1:${server.ports[0]}`];
-  const [ioredis, redis] = [new (require('ioredis'))(url), await require('redis').createClient({ url }).connect()];
-  try {
-    for (let batch = 0; batch < (is_long_run ? 20 : 1); ++batch) {
-      const seeds = Array.from({ length: 10 }, (unused, i) => 10 * batch + i + 1);
-      const real = [];
-      for (const seed of seeds) await run_program(clients_of(ioredis, redis), seed, (line) => real.push(line));
-      const file = write_endpoint(`import Redis from "ioredis"; import { createClient } from "redis"; import { after } from "next/server";
-        import { clients_of, run_program } from "./programs.mjs";
-        const [ioredis, redis] = [new Redis(), await createClient().connect()];
-        export function POST() {
-          after(async () => { await ioredis.ttl("a"); for (const seed of [${seeds}]) await run_program(clients_of(ioredis, redis), seed, console.log); });
-          return new Response();
-        }`);
-      assert.deepEqual(printed(file, '--until', '5min').join('\n'), real.join('\n'));
-      for (const ending of [',null]', 'EXECABORT', 'not an integer']) assert.ok(real.some((line) => line.includes('[["') && line.includes(ending)) || batch > 0, ending);
-    }
-  } finally {
-    ioredis.disconnect();
-    redis.destroy();
-    await server.kill();
-  }
+const verify_ioredis = (status, body, options) => netsplit(status, ['verify', '--runs', '60', write_endpoint(`import Redis from "ioredis"; const redis = new Redis();
+  export async function act(user) { ${body} }`, `export: "act", ${options}`)]);
+
+test('a script is atomic, and the same commands without it are not', () => {
+  const options = 'requests: [{ arguments: ["ada"] }, { arguments: ["bob"] }], faultModel: {},';
+  const script = "redis.call('hset', KEYS[1], 'n', (redis.call('hget', KEYS[1], 'n') or 0) + 1)";
+  assert.match(verify_ioredis(0, `await redis.eval("${script}", 1, "visits");`, options), /^Done: proved/);
+  assert.match(verify_ioredis(1, 'await redis.hset("visits", "n", Number(await redis.hget("visits", "n")) + 1);', options),
+    /redis\["visits"\]\.value is \{n=1\}, but would be \{n=2\}[^]*redis\.hset\("visits", "n", "1"\) → 1/);
+});
+
+test('a reply that depends on a remaining time prevents a proof, and a subscription is refused', () => {
+  const options = 'requests: [{ arguments: ["ada"] }], faultModel: {},';
+  assert.doesNotMatch(verify_ioredis(0, 'await redis.setex(user, 60, "1"); await redis.ttl(user);', options), /^Done: proved/);
+  assert.match(verify_ioredis(3, 'await redis.subscribe(user);', options), /route\.ts:2: Netsplit does not support the Redis command SUBSCRIBE/);
 });
 
 const charge = (headers = '{}') => `fetch("https://bank.example/charges", { method: "POST", headers: ${headers}, body: "50" })

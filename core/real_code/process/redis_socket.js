@@ -1,145 +1,134 @@
-// The socket of ioredis and of node-redis. It speaks RESP, handles the state of a connection, and
-// passes the commands on data to core/script/parts/app/redis.js, one at a time.
+// The server's side of a connection to Redis. It answers the handshake and queues a transaction
+// itself, and sends all else to core/script/parts/app/real_redis.js, one command at a time.
 
-import { Buffer } from 'buffer/';
-import { Duplex } from 'readable-stream';
-import { host, refuse, replace_advice, take_site } from './host.js';
-import { checked_command, execute_command, execute_transaction } from './redis_commands.js';
+import { call_part, current_site, host, refuse, replace_advice, shown } from './host.js';
+import { bulk, read_frame, readable } from './resp.js';
 
-/** @typedef {string | number | null | { status: string } | { error: string } | any[]} Reply */
+/** @typedef {import('./host.js').Site} Site */
+/** @typedef {[id: string, version: number][]} Versions */
+/**
+ * @typedef {object} RedisRequest
+ * @property {string[][]} commands  with their names in capitals
+ * @property {Versions} [watched]  only a transaction has this list
+ * @property {number} database
+ * @property {number} protocol
+ * @property {number} now_ms
+ */
 
-const ok = { status: 'OK' };
+const ok = '+OK\r\n';
+const version = '7.0.0';
 
-/** @type {(reply: Reply, protocol: number) => string} */
-function encoded(reply, protocol) {
-  if (reply === null) return protocol === 3 ? '_\r\n' : '$-1\r\n';
-  if (typeof reply === 'number') return `:${reply}\r\n`;
-  if (typeof reply === 'string') return `$${Buffer.byteLength(reply)}\r\n${reply}\r\n`;
-  if (Array.isArray(reply)) return `*${reply.length}\r\n${reply.map((one) => encoded(one, protocol)).join('')}`;
-  return 'error' in reply ? `-${reply.error}\r\n` : `+${reply.status}\r\n`;
+/** @param {string[]} words  as a finding shows them; a script is shown on one line */
+const shown_words = (words) =>
+  words.map((word) =>
+    shown(
+      readable(word)
+        .trim()
+        .replace(/\s*\n\s*/g, ' '),
+    ),
+  );
+
+/**
+ * Rejects if the request or its reply is lost.
+ * @type {(request: Omit<RedisRequest, 'now_ms'>, site?: Site) => Promise<{ reply: string, versions?: Versions }>}
+ */
+export async function call_redis(request, site) {
+  const { commands, watched } = request;
+  const name = watched ? 'exec' : commands[0][0].toLowerCase();
+  const text = watched
+    ? commands.map((words) => words.map(readable).join(' ')).join('; ')
+    : shown_words(commands[0].slice(1)).join(', ');
+  const report = host.request?.report;
+  const { result, failure } = await call_part(
+    { to: 'redis', message: 'Execute', fields: {}, payload: { ...request, now_ms: host.now_ms } },
+    site ?? { offset: 0, place: '', callee: `redis.${name}` },
+    text,
+  );
+  if (failure) throw Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });
+  if (result.refused) refuse(`the Redis command ${result.refused}`, replace_advice, site);
+  if (result.has_written) report?.effects.push('redis');
+  return result;
 }
 
-/** @type {(bytes: Buffer) => { words: string[], size: number } | undefined} The first command, if it is complete. */
-function first_command(bytes) {
-  let at = 0;
-  const header = () => {
-    const end = bytes.indexOf('\r\n', at);
-    const number = end < 0 ? Infinity : Number(bytes.toString('latin1', at + 1, end));
-    at = end + 2;
-    return number;
+class Session {
+  database = 0;
+  protocol = 2;
+  /** @type {string[][] | undefined} Between MULTI and EXEC. */
+  queued;
+  /** @type {Versions} */
+  watched = [];
+
+  /** @type {(words: string[]) => string | undefined} Answers a command about the connection. */
+  local_reply([name, first = '']) {
+    if (name === 'HELLO') {
+      this.protocol = Number(first || this.protocol) === 3 ? 3 : 2;
+      const fields = ['server', 'redis', 'version', version, 'mode', 'standalone', 'proto'];
+      return `${this.protocol === 3 ? '%4' : '*8'}\r\n${fields.map(bulk).join('')}:${this.protocol}\r\n`;
+    }
+    if (name === 'SELECT') {
+      if (!/^(\d|1[0-5])$/.test(first)) return '-ERR DB index is out of range\r\n';
+      this.database = Number(first);
+    }
+    if (name === 'MULTI') this.queued = [];
+    if (name === 'UNWATCH') this.watched = [];
+    if (/^(AUTH|SELECT|MULTI|UNWATCH|QUIT)$/.test(name)) return ok;
+    if (name === 'EXEC' || name === 'DISCARD') return `-ERR ${name} without MULTI\r\n`;
+    if (name === 'PING') return first ? bulk(first) : '+PONG\r\n';
+    if (name === 'INFO') return bulk(`redis_version:${version}\r\nloading:0\r\n`);
+    if (name !== 'CLIENT' || /^tracking$/i.test(first)) return undefined;
+    return /^set(name|info)$/i.test(first) ? ok : `-ERR unknown subcommand '${first}'\r\n`;
+  }
+
+  /** @type {(words: string[], site?: Site) => Promise<string>} */
+  async reply(words, site) {
+    const [[name], { database, protocol, queued, watched }] = [words, this];
+    if (!queued) {
+      const local = this.local_reply(words);
+      if (local) return local;
+      const result = await call_redis({ commands: [words], database, protocol }, site);
+      watched.push(...(result.versions ?? []));
+      return result.reply;
+    }
+    if (name === 'MULTI') return '-ERR MULTI calls can not be nested\r\n';
+    if (name !== 'EXEC' && name !== 'DISCARD') {
+      queued.push(words);
+      return '+QUEUED\r\n';
+    }
+    [this.queued, this.watched] = [undefined, []];
+    if (name === 'DISCARD') return ok;
+    return (await call_redis({ commands: queued, watched, database, protocol }, site)).reply;
+  }
+}
+
+/** @param {import('./sockets.js').Peer} peer */
+export function serve_redis(peer) {
+  const session = new Session();
+  let input = '';
+  let is_open = true;
+  let previous = Promise.resolve();
+  /** @param {() => void} close */
+  const close_with = (close) => {
+    if (is_open) close();
+    is_open = false;
   };
-  const words = [];
-  for (let count = header(); count > 0; --count) {
-    const size = header();
-    if (at + size + 2 > bytes.length) return undefined;
-    words.push(bytes.toString('utf8', at, at + size));
-    at += size + 2;
-  }
-  return { words, size: at };
-}
 
-class RedisSocket extends Duplex {
-  connecting = true;
-  #input = Buffer.alloc(0);
-  #protocol = 2;
-  /** @type {Promise<unknown>} */
-  #previous = Promise.resolve();
-  /** @type {{ commands: string[][], is_invalid: boolean } | undefined} Between MULTI and EXEC. */
-  #queued;
-  /** @type {[string, number][]} Each key with its version. */
-  #watched = [];
-
-  /** @param {string} event */
-  constructor(event) {
-    super({ read() {}, allowHalfOpen: false });
-    this.on('error', () => {});
-    setImmediate(() => {
-      this.connecting = false;
-      this.emit(event);
-    });
-  }
-
-  setNoDelay() { return this; }
-  setKeepAlive() { return this; }
-  setTimeout() { return this; }  // the simulator's call has a timeout of its own
-  ref() { return this; }
-  unref() { return this; }
-
-  /** @type {(chunk: Buffer, encoding: string, done: () => void) => void} */
-  _write(chunk, encoding, done) {
-    this.#input = Buffer.concat([this.#input, chunk]);
-    const request = host.request;
-    /** @type {[string, string[], import('./host.js').Site | undefined][]} */
+  peer.on_end = () => void previous.then(() => close_with(() => peer.end()));
+  peer.on_data = (chunk) => {
+    input += chunk.toString('latin1');
+    const site = current_site();
+    /** @type {string[][]} */
     const commands = [];
-    for (let command; (command = first_command(this.#input)); this.#input = this.#input.subarray(command.size)) {
-      const [name, ...given] = command.words;
-      commands.push([name.toUpperCase(), given, take_site(name.toLowerCase())]);
+    for (let frame; (frame = read_frame(input)); input = input.slice(frame.text.length)) {
+      commands.push([frame.value[0].toUpperCase(), ...frame.value.slice(1)]);
     }
-    // Redis sends the replies to a pipeline together, so a client that loses them sends all of it again.
-    this.#previous = this.#previous.then(async () => {
-      let text = '';
-      for (const command of commands) {
-        host.request = request ?? host.request;
-        if (!this.destroyed) text += await this.#reply(...command);
-      }
-      if (!this.destroyed) this.push(Buffer.from(text));
-    }).catch((error) => this.destroy(error));
-    done();
-  }
-
-  /** @param {() => void} done */
-  _final(done) {
-    this.#previous.then(() => this.push(null));
-    done();
-  }
-
-  /** @type {(name: string, given: string[], site?: import('./host.js').Site) => Promise<string>} */
-  async #reply(name, given, site) {
-    if (name !== 'HELLO') return encoded(this.#connection_reply(name, given, site) ?? await this.#data_reply(name, given, site), this.#protocol);
-    this.#protocol = Number(given[0] ?? this.#protocol);
-    const fields = encoded(['server', 'redis', 'version', '7.0.0', 'proto', this.#protocol, 'mode', 'standalone', 'role', 'master'], 2);
-    return this.#protocol === 3 ? fields.replace('*10', '%5') : fields;
-  }
-
-  /** @type {(name: string, given: string[], site?: import('./host.js').Site) => Reply | undefined} */
-  #connection_reply(name, given, site) {
-    if (name === 'SELECT' && given[0] !== '0') refuse('a Redis database other than 0', 'remove its number from the address in env', site);
-    if (name === 'CLIENT' && !/^set(name|info)$/i.test(given[0])) return { error: `ERR unknown subcommand '${given[0]}'` };
-    if (name === 'QUIT') setImmediate(() => this.push(null));
-    if (['AUTH', 'CLIENT', 'SELECT', 'QUIT'].includes(name)) return ok;
-    if (name === 'PING') return given[0] ?? { status: 'PONG' };
-    if (name === 'INFO') return 'redis_version:7.0.0\r\nloading:0\r\n';
-    if (name === 'MULTI') return this.#queued ? { error: 'ERR MULTI calls can not be nested' } : (this.#queued = { commands: [], is_invalid: false }, ok);
-    if ((name === 'EXEC' || name === 'DISCARD') && !this.#queued) return { error: `ERR ${name} without MULTI` };
-    if (name === 'DISCARD') this.#queued = undefined;
-    if (name === 'DISCARD' || name === 'UNWATCH') return (this.#watched = [], ok);
-    return undefined;
-  }
-
-  /** @type {(name: string, given: string[], site?: import('./host.js').Site) => Promise<Reply>} */
-  async #data_reply(name, given, site) {
-    if (name === 'EXEC') return this.#execute_queued(site);
-    const error = checked_command(name, given, site);
-    if (this.#queued) {
-      if (name === 'WATCH') refuse('WATCH inside MULTI', replace_advice, site);
-      this.#queued.is_invalid ||= error !== undefined;
-      this.#queued.commands.push([name, ...given]);
-    }
-    if (error || this.#queued) return error ? { error } : { status: 'QUEUED' };
-    const reply = await execute_command([name, ...given], site);
-    if (name !== 'WATCH') return reply;
-    this.#watched.push(...reply);
-    return ok;
-  }
-
-  /** @param {import('./host.js').Site} [site] */
-  async #execute_queued(site) {
-    const [{ commands = [], is_invalid = false } = {}, watched] = [this.#queued, this.#watched];
-    [this.#queued, this.#watched] = [undefined, []];
-    if (is_invalid) return { error: 'EXECABORT Transaction discarded because of previous errors.' };
-    return execute_transaction(commands, watched, site);
-  }
+    // Redis sends the replies to a pipeline together, so a client that loses them repeats all of it.
+    previous = previous
+      .then(async () => {
+        let replies = '';
+        for (const words of commands) if (is_open) replies += await session.reply(words, site);
+        if (is_open && replies) peer.send(Buffer.from(replies, 'latin1'));
+        if (commands.some(([name]) => name === 'QUIT')) close_with(() => peer.end());
+      })
+      .catch(() => close_with(() => peer.reset()));
+  };
 }
-
-export const net = { connect: () => new RedisSocket('connect'), createConnection: () => new RedisSocket('connect') };
-export const tls = { connect: () => new RedisSocket('secureConnect') };
