@@ -1,68 +1,55 @@
-// Compares the adapter for Prisma, and the simulated database below it, with the real client on a real
-// PostgreSQL server. NETSPLIT_LONG=1 runs many more programs.
+// Runs handlers that use the real Prisma client, as written for Prisma 6 and for Prisma 7.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import test from 'node:test';
-import { find_postgres, start_postgres } from '../parts/postgres_server.mjs';
-import { here, printed, write, write_test } from './harness.mjs';
-import { run_program } from './oracle/programs.mjs';
+import { netsplit, printed, read, write, write_endpoint } from './harness.mjs';
 
-const batches = process.env.NETSPLIT_LONG === '1' ? 60 : 6;
-const seeds_of = (batch) => Array.from({ length: 8 }, (unused, i) => 8 * batch + i + 1);
+const rows = 'rows: { User: [{ id: "a", email: "a@example.com" }] },';
+const route = (body) => `import { Plan, Prisma, PrismaClient } from "@prisma/client";
+import { PrismaNeon } from "@prisma/adapter-neon";
+const db = new PrismaClient({ adapter: new PrismaNeon({}), datasourceUrl: "postgres://db/shop" });
+export async function POST() {
+  ${body}
+  return Response.json({});
+}`;
 
-// The process's clock advances by a millisecond with each statement. A printed line has at most 500 bytes.
-function simulated_lines(seeds) {
-  write('programs.mjs', readFileSync(here('oracle/programs.mjs'), 'utf8'));
-  write('oracle.prisma', readFileSync(here('oracle/schema.prisma'), 'utf8'));
-  write('route.ts', `import { PrismaClient } from "@prisma/client";
-import { after } from "next/server";
-import { run_program } from "./programs.mjs";
-const print = (line) => (line + "¶").match(/.{1,200}/g).forEach((part) => console.log("[" + part + "]"));
-export function POST() {
-  after(async () => { for (const seed of ${JSON.stringify(seeds)}) await run_program(new PrismaClient(), seed, print, Date.now); });
-  return new Response();
-}`);
-  const file = write_test('route.ts', 'schema: "oracle.prisma", rows: {}, irregularities: 0,');
-  return printed(file, '--until', '10min').map((part) => part.slice(1, -1)).join('').split('¶').slice(0, -1);
+function use_version(version) {
+  const manifest = JSON.parse(read('package.json'));
+  manifest.dependencies['@prisma/client'] = version;
+  write('package.json', JSON.stringify(manifest));
 }
 
-function real_client(server, on_statement) {
-  const require = createRequire(here('oracle/package.json'));
-  // This client uses no native engine. With these variables, the command downloads none, and contacts no server.
-  const env = { PATH: process.env.PATH, CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath, PRISMA_QUERY_ENGINE_LIBRARY: process.execPath };
-  execFileSync(process.execPath, [here('oracle/node_modules/prisma/build/index.js'), 'generate'], { cwd: here('oracle'), env });
-  const adapter = new (require('@prisma/adapter-pg').PrismaPg)({ host: server.folder, user: 'test', database: 'postgres' });
-  const client = new (require('@prisma/client').PrismaClient)({ adapter, log: [{ level: 'query', emit: 'event' }] });
-  client.$on('query', on_statement);
-  return client;
-}
+test('a row lock in raw SQL fixes a lost update, which is shown at its lines', () => {
+  const add_credit = (lock) =>
+    route(`await db.$transaction(async (tx) => {
+      const [user] = await tx.$queryRaw\`SELECT credits FROM "User" WHERE id = \${"a"} ${lock}\`;
+      await tx.user.update({ where: { id: "a" }, data: { credits: user.credits + 1 } });
+    });`);
+  const options = `${rows} requests: [{}, {}], faultModel: [],`;
+  const report = netsplit(1, ['verify', write_endpoint(add_credit(''), options)]);
+  assert.match(report, /route\.ts:6[^]*route\.ts:7/);
+  netsplit(0, ['verify', write_endpoint(add_credit('FOR UPDATE'), options)]);
+});
 
-const programs = find_postgres();
-test('random programs have the same results', { skip: !programs && 'PostgreSQL is not installed' }, async (t) => {
-  const server = await start_postgres(programs, 0);
-  let statements = 0;
-  let client;
-  try {
-    for (const sql of readFileSync(here('oracle/schema.sql'), 'utf8').split(';')) await server.monitor.expect(sql);
-    client = real_client(server, () => { statements += 1; });
-    const outcomes = new Map();
-    for (let batch = 0; batch < batches; ++batch) {
-      const real = [];
-      for (const seed of seeds_of(batch)) await run_program(client, seed, (line) => real.push(JSON.parse(line)), () => statements);
-      const simulated = simulated_lines(seeds_of(batch)).map((line) => JSON.parse(line));
-      for (const [i, step] of real.entries()) {
-        // Prisma validates a whole batch first. The adapter may meet another error before that one.
-        if (step.error === 'PrismaClientValidationError' && step.form === 'batch' && simulated[i].error) continue;
-        assert.deepEqual(simulated[i], step, `real ${JSON.stringify(step)}\nsimulated ${JSON.stringify(simulated[i])}`);
-      }
-      for (const { error = 'success' } of real) outcomes.set(error, (outcomes.get(error) ?? 0) + 1);
-    }
-    t.diagnostic(JSON.stringify([...outcomes]));
-    for (const error of ['success', 'P2002', 'P2003', 'P2025', 'PrismaClientValidationError']) assert.ok(outcomes.has(error), `no step ends with ${error}`);
-  } finally {
-    await client?.$disconnect();
-    await server.stop();
-  }
+test('only a project for Prisma 5 or 6 has middleware and the target of a unique violation', () => {
+  const code = route(`db.$use?.((params, next) => (console.log(params.action), next(params)));
+    await db.user.create({ data: { email: "a@example.com", plan: Plan.PRO } }).catch((error) =>
+      console.log(error instanceof Prisma.PrismaClientKnownRequestError, error.code, String(error.meta.target)));`);
+  use_version('^6.1.0');
+  assert.deepEqual(printed(write_endpoint(code, rows)), ['create', 'true P2002 email']);
+  use_version('^7.0.0');
+  assert.deepEqual(printed(write_endpoint(code, rows)), ['true P2002 undefined']);
+});
+
+test('generated ids differ between processes, and replay exactly', () => {
+  const code = route(`const payments = { create: { sessionId: "s", amount: 1 } };
+    const { email } = await arguments[0].json();
+    const user = await db.user.create({ data: { email, payments }, include: { payments: true } });
+    console.log(user.id + "\\n" + user.payments[0].id);`);
+  const file = write_endpoint(
+    code,
+    'requests: [{ body: { email: "b" } }, { body: { email: "c" } }],',
+  );
+  const ids = printed(file);
+  assert.equal(new Set(ids).size, 4);
+  assert.deepEqual(printed(file), ids);
 });

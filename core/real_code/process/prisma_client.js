@@ -1,164 +1,228 @@
-// Stands in for Prisma's generated client, whose query compiler needs WebAssembly.
-// tests/project/prisma_test.mjs compares it with the real client on PostgreSQL.
+// Does what the output of `prisma generate` does: it builds the client's module from Prisma 7's real
+// runtime and the schema. The client always uses the real adapter for pg. A project for Prisma 5 or
+// 6 also gets $use and the details of errors that Prisma 7 has dropped.
+//
+// The query compiler and its plans outlive an evaluation of the bundle. A plan is pure: it names the
+// generators of ids and times, which run in the runtime of the current evaluation.
 
-import Decimal from 'decimal.js';
-import project from 'netsplit:data';
-import { host, shown, site_of, with_others_unsupported } from './host.js';
-import { execute, in_transaction } from './connection.js';
-import { unique_where_of, where_of } from './prisma_filters.js';
-import { aggregate, query_of, reads_relations, shaped } from './prisma_reads.js';
-import {
-  defined_entries, errors, fail_not_found, FieldReference, invalid_query, nulls, refuse_query, throw_failure, Unsupported, unsupported_query,
-} from './prisma_values.js';
-import { atomic_upsert, create, create_many, find_row, update, update_many, upsert, writes_relations } from './prisma_writes.js';
+import { host } from './host.js';
 
-/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
-/** @typedef {import('./connection.js').Scope} Scope */
-/** @typedef {Record<string, any>} Row */
-/** @typedef {(scope: Scope, model: Model, options: Row) => Promise<any>} Operation */
+/** @typedef {Pick<import('../project/prisma_schema.mjs').Schema, 'datamodel' | 'preview_features' | 'version'> & { text: string }} Schema */
+/**
+ * @typedef {object} Parts  from project/prisma_modules.mjs
+ * @property {any} runtime
+ * @property {any} PrismaPg
+ * @property {() => any} compiler_bindings
+ * @property {string} client_version
+ * @property {string} schema_json
+ */
+/** @typedef {Record<string, any>} Request  the parameters of the client's method _request */
+/** @typedef {(request: Request, next: (changed: Request) => Promise<unknown>) => Promise<unknown>} Middleware */
 
-/** @type {Record<string, string>} */
-const isolation_levels = { ReadUncommitted: 'read committed', ReadCommitted: 'read committed', RepeatableRead: 'repeatable read', Serializable: 'serializable' };
-const advice = 'use the methods of the models instead, or list the module that uses it under replace in the test file';
-const shape_options = ['select', 'include', 'omit', 'relationLoadStrategy'];
-const query_options = ['where', 'orderBy', 'take', 'skip', 'cursor', 'distinct'];
+/** @type {Map<string, any>} */
+const shared = Reflect.get(globalThis, 'netsplitShared');
+const plan_count_max = 10_000;
 
-/** @type {(find: Operation) => Operation} */
-const one_shaped = (find) => async (scope, model, options) => {
-  const row = await find(scope, model, options);
-  return row && (await shaped(scope, model, [row], options))[0];
-};
-/** @type {(find: Operation) => Operation} */
-const all_shaped = (find) => async (scope, model, options) => shaped(scope, model, await find(scope, model, options), options);
-/** @type {(find: Operation) => Operation} */
-const required = (find) => async (scope, model, options) => await find(scope, model, options) ?? fail_not_found(model);
-/** @type {(write: Operation) => Operation} */
-const counted = (write) => async (scope, model, options) => ({ count: await write(scope, model, options) });
-/** @type {(write: Operation) => Operation} A write of several statements is one transaction. */
-const atomic = (write) => (scope, model, options) => reads_relations(model, options) || writes_relations(model, options.data)
-  ? in_transaction(scope, (inner) => one_shaped(write)(inner, model, options)) : one_shaped(write)(scope, model, options);
+/** @type {<T>(name: string, make: () => T) => T} */
+const once = (name, make) => shared.get(name) ?? shared.set(name, make()).get(name);
 
-const find_unique = one_shaped((scope, model, { where }) => find_row(scope, model, unique_where_of(model, where)));
-const find_first = one_shaped((scope, model, options) => execute(scope, 'Select', { ...query_of(model, options), result: 'row' }));
+/** @type {(bindings: any, options: object) => any} */
+function new_compiler(bindings, options) {
+  const [, base64] = shared
+    .get('prisma_compiler')
+    .toString('latin1')
+    .split(/"(?=AGFzbQ)/);
+  const module = new WebAssembly.Module(
+    Buffer.from(base64.slice(0, base64.indexOf('"')), 'base64'),
+  );
+  const imports = { [WebAssembly.Module.imports(module)[0].module]: bindings };
+  const { exports } = new WebAssembly.Instance(module, imports);
+  bindings.__wbg_set_wasm(exports);
+  /** @type {Function} */ (exports.__wbindgen_start)();
+  return new bindings.QueryCompiler(options);
+}
 
-/** @type {Operation} */
-async function delete_row(scope, model, options) {
-  const remove = (/** @type {Scope} */ inner) => execute(inner, 'Delete', { table: model.name, where: unique_where_of(model, options.where), result: 'row' });
-  if (!reads_relations(model, options)) return required(one_shaped(remove))(scope, model, options);
-  return in_transaction(scope, async (inner) => {
-    const found = await required(find_unique)(inner, model, options);
-    await remove(inner);
-    return found;
+/** @type {(parts: Parts) => object} What the runtime instantiates in place of the compiler. */
+function shared_compiler({ compiler_bindings }) {
+  /** @param {object} options */
+  function QueryCompiler(options) {
+    const compiler = once('prisma compiler', () => new_compiler(compiler_bindings(), options));
+    const plans = once('prisma plans', () => new Map());
+    const memoised = (/** @type {string} */ method) => (/** @type {string} */ request) => {
+      if (plans.size > plan_count_max) plans.clear();
+      return plans.get(request) ?? plans.set(request, compiler[method](request)).get(request);
+    };
+    return { compile: memoised('compile'), compileBatch: memoised('compileBatch'), free() {} };
+  }
+  // (module (func (export "__wbindgen_start")))
+  const empty = 'AGFzbQEAAAABBAFgAAADAgEABxQBEF9fd2JpbmRnZW5fc3RhcnQAAAoEAQIACw==';
+  return {
+    getRuntime: async () => ({ QueryCompiler, __wbg_set_wasm() {} }),
+    getQueryCompilerWasmModule: async () =>
+      once('prisma empty module', () => new WebAssembly.Module(Buffer.from(empty, 'base64'))),
+  };
+}
+
+/** @type {Map<string, string[]>} The columns of each unique index that a statement has violated. */
+const key_columns = new Map();
+
+/** @type {(parts: Parts) => object} */
+function new_adapter({ PrismaPg }) {
+  const note_key = (/** @type {{ constraint: string, detail: string }} */ error) => {
+    const columns = /^Key \((.*?)\)=/.exec(error.detail)?.[1];
+    if (columns) key_columns.set(error.constraint, columns.replaceAll('"', '').split(', '));
+  };
+  return new PrismaPg({
+    connectionString: 'postgres://postgres:none@localhost:5432/postgres?sslmode=disable',
+    idleTimeoutMillis: 0, // a timer would only multiply the states
+    onConnect: (/** @type {any} */ client) =>
+      client.connection.prependListener('errorMessage', note_key),
   });
 }
 
-/** @type {Operation} */
-function upsert_row(scope, model, options) {
-  const where = unique_where_of(model, options.where);
-  const statement = !reads_relations(model, options) && atomic_upsert(model, options);
-  if (statement) return one_shaped(() => execute(scope, 'Insert', statement))(scope, model, options);
-  return in_transaction(scope, (inner) => one_shaped(() => upsert(inner, model, where, options))(inner, model, options));
+/** @type {(parts: Parts, error: any) => never} Rethrows an error as Prisma 5 and 6 throw it. */
+function throw_as_before({ runtime, client_version: clientVersion }, error) {
+  if (error?.cause?.kind === 'TransactionWriteConflict') {
+    const message =
+      'Transaction failed due to a write conflict or a deadlock. Please retry your transaction';
+    throw new runtime.PrismaClientKnownRequestError(message, { code: 'P2034', clientVersion });
+  }
+  if (error?.code === 'P2039')
+    throw new runtime.PrismaClientUnknownRequestError(error.message, { clientVersion });
+  const cause = error?.meta?.driverAdapterError?.cause;
+  if (cause && error.code === 'P2010')
+    Object.assign(error.meta, { code: cause.originalCode, message: cause.originalMessage });
+  const index = cause?.constraint?.index;
+  if (index && error.code === 'P2003') error.meta.constraint = index;
+  const target = key_columns.get(index);
+  if (target && error.code === 'P2002') {
+    error.meta.target = [...target];
+    const fields = target.map((column) => `\`${column}\``);
+    error.message = error.message.replace(`constraint: \`${index}\``, `fields: (${fields})`);
+  }
+  throw error;
 }
 
-/** @type {Record<string, [Operation, string[]]>} Each method, and the options that it accepts. */
-const operations = {
-  findUnique: [find_unique, ['where', ...shape_options]],
-  findUniqueOrThrow: [required(find_unique), ['where', ...shape_options]],
-  findFirst: [find_first, [...query_options, ...shape_options]],
-  findFirstOrThrow: [required(find_first), [...query_options, ...shape_options]],
-  findMany: [all_shaped((scope, model, options) => execute(scope, 'Select', query_of(model, options))), [...query_options, ...shape_options]],
-  count: [(scope, model, options) => execute(scope, 'Select', { ...query_of(model, options), result: 'count' }), query_options],
-  aggregate: [aggregate, [...query_options, '_count', '_sum', '_min', '_max', '_avg']],
-  create: [atomic((scope, model, { data }) => create(scope, model, data)), ['data', ...shape_options]],
-  createMany: [counted((scope, model, options) => create_many(scope, model, options, 'count')), ['data', 'skipDuplicates']],
-  createManyAndReturn: [all_shaped((scope, model, options) => create_many(scope, model, options, 'rows')), ['data', 'skipDuplicates', ...shape_options]],
-  update: [atomic((scope, model, { where, data }) => update(scope, model, unique_where_of(model, where), data)), ['where', 'data', ...shape_options]],
-  updateMany: [counted((scope, model, { where, data }) => update_many(scope, model, where_of(model, where), data, 'count')), ['where', 'data']],
-  updateManyAndReturn: [all_shaped((scope, model, { where, data }) => update_many(scope, model, where_of(model, where), data, 'rows')), ['where', 'data', ...shape_options]],
-  upsert: [upsert_row, ['where', 'create', 'update', ...shape_options]],
-  delete: [delete_row, ['where', ...shape_options]],
-  deleteMany: [counted((scope, model, { where }) => execute(scope, 'Delete', { table: model.name, where: where_of(model, where), result: 'count' })), ['where']],
-};
+/** @type {(Client: any, rethrow: (error: unknown) => never) => any} */
+const with_removed_features = (Client, rethrow) =>
+  class extends Client {
+    /** @type {Middleware[]} */
+    _middlewares = [];
 
-/** @type {WeakMap<object, (transaction?: Scope['transaction']) => Promise<unknown>>} */
-const starters = new WeakMap();
+    /** @param {Middleware} middleware */
+    $use(middleware) {
+      this._middlewares.push(middleware);
+    }
 
-/**
- * Like Prisma's own promises, this runs its query only when it is awaited.
- * @type {(model: Model, method: string, options: Row, transaction: Scope['transaction']) => object}
- */
-function lazy_query(model, method, options, own_transaction) {
-  const site = site_of(method);
-  const [operation, accepted] = operations[method];
-  /** @param {Scope['transaction']} transaction */
-  const run = async (transaction) => {
-    const given = defined_entries(options);
-    const text = shown(Object.fromEntries(given.filter(([name]) => !shape_options.includes(name))));
-    try {
-      const [unknown] = given.find(([name]) => !accepted.includes(name)) ?? [];
-      if (unknown) (['limit', 'select'].includes(unknown) ? unsupported_query : invalid_query)(`the argument ${unknown} of ${method}`);
-      return await operation({ site, text, sent: { count: 0 }, transaction, throw_failure }, model, options);
-    } catch (error) {
-      if (error instanceof errors.PrismaClientValidationError && host.request) host.request.report.error = `${site?.place}: ${error.message}`;
-      throw error instanceof Unsupported ? refuse_query(error.message, site) : error;
+    /** @param {Request} request */
+    _request(request) {
+      const { model, action, dataPath, transaction, middlewareArgsMapper: mapper } = request;
+      /** @type {(i: number, seen: Request) => Promise<unknown>} */
+      const run = (i, seen) => {
+        const middleware = this._middlewares[i];
+        if (middleware) return middleware(seen, (changed) => run(i + 1, changed));
+        return super._request({
+          ...request,
+          ...seen,
+          args: mapper?.middlewareArgsToRequestArgs(seen.args) ?? seen.args,
+          transaction: seen.runInTransaction === false ? undefined : transaction,
+        });
+      };
+      const args = mapper?.requestArgsToMiddlewareArgs(request.args) ?? request.args;
+      return run(0, { model, action, args, dataPath, runInTransaction: Boolean(transaction) });
+    }
+
+    /** @param {Request} request */
+    _executeRequest(request) {
+      return super._executeRequest(request).catch(rethrow);
+    }
+
+    /** @param {object} work */
+    _transactionWithCallback(work) {
+      return super._transactionWithCallback(work).catch(rethrow);
     }
   };
-  /** @type {Promise<unknown> | undefined} */
-  let started;
-  const start = (transaction = own_transaction) => started ??= run(transaction);
-  const query = with_others_unsupported(`${method}(…)`, {
-    then: (/** @type {any[]} */ ...callbacks) => start().then(...callbacks),
-    catch: (/** @type {any} */ callback) => start().catch(callback),
-    finally: (/** @type {any} */ callback) => start().finally(callback),
-  }, 'use include instead');
-  starters.set(query, start);
-  return query;
+
+/** @type {(parts: Parts, schema: Schema, model: object) => any} */
+function client_class(parts, schema, runtimeDataModel) {
+  const Client = parts.runtime.getPrismaClient({
+    clientVersion: parts.client_version,
+    activeProvider: 'postgresql',
+    previewFeatures: schema.preview_features,
+    inlineSchema: schema.text,
+    runtimeDataModel,
+    // With this empty graph, a plan holds its arguments. The full one takes seconds to derive.
+    parameterizationSchema: { strings: [], graph: 'AAAA' },
+    compilerWasm: shared_compiler(parts),
+  });
+  const rethrow = (/** @type {unknown} */ error) => throw_as_before(parts, error);
+  const Base = schema.version < 7 ? with_removed_features(Client, rethrow) : Client;
+  return class PrismaClient extends Base {
+    /** @param {Record<string, unknown>} [options] */
+    constructor({ log, transactionOptions, omit, comments } = {}) {
+      const options = Object.entries({ log, transactionOptions, omit, comments });
+      // Any other format of errors reads the caller's source file.
+      const own = { adapter: new_adapter(parts), errorFormat: 'minimal' };
+      super({ ...Object.fromEntries(options.filter(([, value]) => value)), ...own });
+    }
+
+    /** @param {Request} request */
+    _request(request) {
+      if (request.args?.cacheStrategy)
+        host.request?.report.assumptions.push("Accelerate's cache never returns a stale result");
+      return super._request(request);
+    }
+  };
 }
 
-/** @type {(transaction?: Scope['transaction']) => Row} */
-const delegates = (transaction) => Object.fromEntries(Object.values(/** @type {Record<string, Model>} */ (project.models)).map((model) => {
-  const name = model.client_name;
-  const fields = Object.fromEntries(Object.keys(model.fields).map((column) => [column, new FieldReference(column)]));
-  const methods = Object.keys(operations).map((method) => [method, (options = {}) => lazy_query(model, method, options, transaction)]);
-  return [name, with_others_unsupported(`prisma.${name}`, { ...Object.fromEntries(methods), fields }, advice)];
-}));
+/** @type {(names: string[]) => Record<string, string>} */
+const enumeration = (names) => Object.freeze(Object.fromEntries(names.map((name) => [name, name])));
+/** @type {(list: { name: string }[]) => Record<string, string>} */
+const names_of = (list) => enumeration(list.map(({ name }) => name));
 
-const unsupported_methods = Object.fromEntries(['$queryRaw', '$queryRawUnsafe', '$executeRaw', '$executeRawUnsafe', '$extends', '$use']
-  .map((name) => [name, () => refuse_query(name)]));
-
-class PrismaClient {
-  /** @param {Row} [options] */
-  constructor(options = {}) {
-    if (options.omit) refuse_query('the option omit of the client');
-    Object.assign(this, delegates(), unsupported_methods);
-    this._isolation = options.transactionOptions?.isolationLevel;
-  }
-
-  async $connect() {}
-  async $disconnect() {}
-  $on() {}
-
-  /** @type {(work: any, options?: Row) => Promise<unknown>} */
-  $transaction(work, { isolationLevel = this._isolation } = {}) {
-    const scope = { site: site_of('$transaction'), text: '', sent: { count: 0 }, throw_failure };
-    return in_transaction(scope, async ({ transaction }) => {
-      if (typeof work === 'function') return work({ ...delegates(transaction), ...unsupported_methods });
-      const results = [];
-      for (const query of work)
-        results.push(await (starters.get(query) ?? invalid_query('All elements of the array need to be Prisma Client promises.'))(transaction));
-      return results;
-    }, isolation_levels[isolationLevel]);
-  }
+/** @param {Parts} parts */
+function read_schema({ runtime, schema_json }) {
+  /** @type {Schema} */
+  const schema = JSON.parse(schema_json);
+  const { models, enums } = schema.datamodel;
+  const field_enums = models.map(({ name, fields }) => [
+    `${name[0].toUpperCase()}${name.slice(1)}ScalarFieldEnum`,
+    names_of(fields.filter((/** @type {any} */ field) => field.kind !== 'object')),
+  ]);
+  const isolation_levels = ['ReadUncommitted', 'ReadCommitted', 'RepeatableRead', 'Serializable'];
+  return {
+    schema,
+    data_model: runtime.dmmfToRuntimeDataModel(schema.datamodel),
+    $Enums: Object.freeze(Object.fromEntries(enums.map((one) => [one.name, names_of(one.values)]))),
+    constants: {
+      ...Object.fromEntries(field_enums),
+      ModelName: names_of(models),
+      TransactionIsolationLevel: enumeration(isolation_levels),
+      SortOrder: enumeration(['asc', 'desc']),
+      NullsOrder: enumeration(['first', 'last']),
+      QueryMode: enumeration(['default', 'insensitive']),
+      RelationLoadStrategy: enumeration(['query', 'join']),
+    },
+  };
 }
 
-/** @param {string[]} names */
-const enumeration = (names) => Object.fromEntries(names.map((name) => [name, name]));
-const enums = Object.fromEntries(Object.entries(project.enums).map(([name, values]) => [name, enumeration(values)]));
-
-const Prisma = with_others_unsupported('Prisma', {
-  ...errors, ...nulls, Decimal, TransactionIsolationLevel: enumeration(Object.keys(isolation_levels)), SortOrder: enumeration(['asc', 'desc']),
-  QueryMode: enumeration(['default', 'insensitive']), ModelName: enumeration(Object.keys(project.models)),
-  validator: () => (/** @type {unknown} */ value) => value,
-}, advice);
-
-export const prisma_module = { PrismaClient, Prisma, Decimal, $Enums: enums, ...enums, ...errors };
+/** @type {(parts: Parts) => object} One module serves for all entry points of a generated client. */
+export function prisma_module(parts) {
+  const { runtime } = parts;
+  const { schema, data_model, $Enums, constants } = once('prisma schema', () => read_schema(parts));
+  const { DbNull, JsonNull, AnyNull } = runtime;
+  const Prisma = {
+    ...runtime,
+    ...runtime.Extensions,
+    ...constants,
+    sql: runtime.sqltag,
+    validator: runtime.Public.validator,
+    prismaVersion: { client: parts.client_version, engine: '' },
+    JsonNullValueInput: { JsonNull },
+    NullableJsonNullValueInput: { DbNull, JsonNull },
+    JsonNullValueFilter: { DbNull, JsonNull, AnyNull },
+  };
+  runtime.defineDmmfProperty(Prisma, data_model);
+  const PrismaClient = client_class(parts, schema, data_model);
+  return { ...Prisma, ...$Enums, $Enums, Prisma, PrismaClient };
+}
