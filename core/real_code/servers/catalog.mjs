@@ -49,10 +49,9 @@
  * @property {'immutable' | 'stable' | 'volatile'} volatility
  */
 /** @typedef {{ tables: Table[], functions: SqlFunction[] }} Catalog */
-/** @typedef {{ query: (sql: string, values?: unknown[]) => Promise<{ rows: any[] }> }} Client */
-/** @typedef {{ name: string, column: string, is_updated_at?: boolean, has_default?: boolean, default_value?: unknown }} Field */
-/** @typedef {{ name: string, schema?: string | null, table: string, fields: Field[] }} Model */
-/** @typedef {{ models: Model[] }} Models  the part of a Prisma schema that matters here */
+/** @typedef {import('./postgres_server.mjs').Client} Client */
+/** @typedef {import('../project/prisma_schema.mjs').Schema} PrismaSchema */
+/** @typedef {import('../project/prisma_schema.mjs').Model} Model */
 
 /** @type {(catalog: string, oid: string) => string} Needs the object's schema as `n`. */
 const belongs_to_project = (catalog, oid) => `${oid} >= 16384 AND n.nspname <> 'netsplit'
@@ -146,20 +145,18 @@ function choices_of(check) {
   return values.map(([number, text]) => text?.replaceAll("''", "'") ?? number);
 }
 
-/** @type {(prisma_schema: Models | null | undefined, table: Table) => Model | undefined} */
+/** @type {(prisma_schema: PrismaSchema | null | undefined, table: Table) => Model | undefined} */
 export const model_of = (prisma_schema, { schema, name }) =>
-  prisma_schema?.models.find((one) => one.table === name && (one.schema ?? 'public') === schema);
+  prisma_schema?.models.find((one) => one.table === name && one.schema === schema);
 
 /**
  * @param {Client} admin
- * @param {Models | null} prisma_schema
+ * @param {PrismaSchema | null} prisma_schema
  * @returns {Promise<Catalog>}
  */
 export async function read_catalog(admin, prisma_schema) {
-  await admin.query('BEGIN; SET LOCAL jit = off'); // compiling would take longer than the queries
   const tables = (await admin.query(tables_query)).rows;
   const functions = (await admin.query(functions_query)).rows;
-  await admin.query('COMMIT');
   for (const table of tables) {
     const model = model_of(prisma_schema, table);
     if (model) table.label = model.name;
@@ -172,6 +169,7 @@ export async function read_catalog(admin, prisma_schema) {
       delete column.checks;
     }
   }
-  for (const one of functions) if (!tables.some(({ oid }) => oid === one.table)) delete one.table;
+  for (const one of functions)
+    if (!tables.some((/** @type {Table} */ { oid }) => oid === one.table)) delete one.table;
   return { tables, functions };
 }
