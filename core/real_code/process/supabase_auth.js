@@ -3,8 +3,9 @@
 // follows from its value.
 
 import { Buffer } from 'node:buffer';
+import { Connection } from './database.js';
 import { process } from './globals.js';
-import { start_ms } from './host.js';
+import { shown, start_ms } from './host.js';
 
 const lifetime_s = 365 * 86_400;
 
@@ -40,22 +41,34 @@ export function session_headers(given) {
   };
 }
 
-/** @type {import('./network.js').Service} */
+/** @type {(code: number, error_code: string, msg: string) => Response} */
+const auth_error = (code, error_code, msg) =>
+  Response.json({ code, error_code, msg }, { status: code });
+
+/** @type {import('./network.js').Service} GET /auth/v1/user */
 export async function user_response({ headers }) {
-  const [, claims] =
-    /^Bearer [\w-]+\.([\w-]+)\.test$/.exec(headers.get('authorization') ?? '') ?? [];
-  return claims
-    ? new Response(Buffer.from(claims, 'base64').toString(), {
-        headers: { 'content-type': 'application/json' },
-      })
-    : Response.json(
-        {
-          code: 403,
-          error_code: 'bad_jwt',
-          msg: 'invalid JWT: give the request a user in the test file',
-        },
-        { status: 403 },
-      );
+  const claims = claims_of(headers);
+  if (claims && 'sub' in claims) return Response.json(claims);
+  return auth_error(403, 'bad_jwt', 'invalid JWT: give the request a user in the test file');
+}
+
+const user_query = `SELECT to_json(one) FROM (SELECT id, aud, role, email, phone, created_at,
+  coalesce(raw_app_meta_data, '{}') AS app_metadata, email_confirmed_at, last_sign_in_at,
+  coalesce(raw_user_meta_data, '{}') AS user_metadata FROM auth.users WHERE id::text = $1) one`;
+
+/** @type {import('./network.js').Service} GET /auth/v1/admin/users/ID */
+export async function admin_user_response({ url, headers, site }) {
+  if ((claims_of(headers)?.role ?? 'service_role') !== 'service_role')
+    return auth_error(403, 'not_admin', 'User not allowed');
+  const id = url.pathname.slice(url.pathname.lastIndexOf('/') + 1);
+  const connection = new Connection();
+  const { results } = await connection
+    .query({ sql: user_query, values: [id] }, { site, text: shown(id) })
+    .finally(() => connection.close());
+  const user = results[0]?.rows[0]?.[0];
+  return user
+    ? Response.json(JSON.parse(user))
+    : auth_error(404, 'user_not_found', 'User not found');
 }
 
 /**

@@ -51,13 +51,15 @@ async function run(request) {
   const catalog = project.catalog ?? { tables: [], functions: [] };
   const claims = claims_of(request.headers);
   const translation = translate(catalog, request, claims ?? { role: 'service_role' });
-  if (!claims && catalog.tables.some((table) => table.has_row_security))
+  const { sql, verb, table } = translation;
+  // Supabase's own tables of storage always have row-level security.
+  const tables = catalog.tables.filter((one) => one.schema !== 'storage' || one.label === table);
+  if (!claims && tables.some((one) => one.has_row_security))
     refuse(
       'a key for Supabase whose role is unknown, because the schema has row-level security',
       'in env, write "sb_secret_test" for the service key or "sb_publishable_test" for the anon key',
       request.site,
     );
-  const { sql, verb, table } = translation;
   const report = host.request?.report;
   const earlier_error = report?.error;
   const connection = new Connection();
