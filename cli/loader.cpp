@@ -1,7 +1,10 @@
 #include "cli/loader.h"
 
+#include <cerrno>
+#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <memory>
 #include <random>
 #include <sstream>
 #include <system_error>
@@ -17,6 +20,7 @@
 #include "core/scenario/json_reader.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/script_file.h"
+#include "core/script/interpreter/project_answers.h"
 
 namespace netsplit::cli {
 namespace {
@@ -53,12 +57,52 @@ class LoaderFolder {
   std::filesystem::path path_;
 };
 
+// The two named pipes of a loader that answers a project's questions; see main.mjs. The loader and
+// its servers end when these are closed, however this program ends.
+class LoaderPipes {
+ public:
+  // Returns when the loader has written its files.
+  explicit LoaderPipes(const LoaderFolder& folder)
+      // A pipe that is also open for reading raises no SIGPIPE. No other child inherits either pipe.
+      : questions_(std::fopen(folder.file("questions").c_str(), "r+e"), std::fclose),
+        answers_(std::fopen(folder.file("answers").c_str(), "re"), std::fclose) {
+    (void)read_line();
+  }
+
+  Result<std::string> ask(std::string_view question) {
+    const std::string line = std::string(question) + "\n";
+    const bool is_sent = questions_ != nullptr &&
+                         std::fwrite(line.data(), line.size(), 1, questions_.get()) == 1 &&
+                         std::fflush(questions_.get()) == 0;
+    const std::string answer = is_sent ? read_line() : std::string();
+    if (answer.empty()) return Error{"the process that runs the project has ended"};
+    if (answer.starts_with('!')) return Error{answer.substr(1)};
+    return answer;
+  }
+
+ private:
+  std::string read_line() {
+    std::string line;
+    for (int byte = 0; answers_ != nullptr && (byte = std::getc(answers_.get())) != '\n';) {
+      if (byte != EOF) line += static_cast<char>(byte);
+      if (byte == EOF && (std::feof(answers_.get()) != 0 || errno != EINTR)) return {};
+    }
+    return line;
+  }
+
+  using File = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
+  File questions_;
+  File answers_;
+};
+
 // The user's paths go into a file, so that no shell ever sees them. `on_input` receives each file
-// that the loader has read, even if it has failed.
-Result<std::string> run_loader(Json request, const OnPath& on_input = protect_input) {
+// that the loader has read, even if it has failed. With `connects`, a project stays connected.
+Result<std::string> run_loader(Json request, const OnPath& on_input = protect_input,
+                               bool connects = false) {
   const LoaderFolder folder;
   if (!folder.exists()) return Error{"no temporary folder can be created; check TMPDIR"};
   request["settings"] = platform::settings_folder();
+  request["connects"] = connects;
   const std::string request_text = compact_json(request);
   std::vector<LoaderFile> files = loader_files();
   files.push_back({"request.json", request_text});
@@ -70,18 +114,33 @@ Result<std::string> run_loader(Json request, const OnPath& on_input = protect_in
       return written.failure();
   }
   // With exec, this program is the loader's parent, whose end serve_finding.mjs waits for.
-  const std::string command = (is_windows ? "node " : "exec node ") + folder.quoted("main.mjs") +
-                              " 2>" + folder.quoted("log");
+  std::string command = (is_windows ? "node " : "exec node ") + folder.quoted("main.mjs") + " 2>" +
+                        folder.quoted("log");
+  if (connects) {
+    const std::string questions = folder.quoted("questions");
+    const std::string answers = folder.quoted("answers");
+    command = "mkfifo " + questions + " " + answers + " || exit; " + command + " <" + questions +
+              " >" + answers + " &";
+  }
   const int status = std::system(command.c_str());  // NOLINT(cert-env33-c): also works under Node
+  const auto pipes = connects && status == 0 ? std::make_shared<LoaderPipes>(folder) : nullptr;
   const Result<std::string> inputs = platform::read_file(folder.file("inputs"));
   std::istringstream lines(inputs ? inputs.value() : std::string());
   for (std::string line; std::getline(lines, line);) on_input(line);
-  if (status == 0) return platform::read_file(folder.file("output"));
   if (const Result<std::string> error = platform::read_file(folder.file("error")))
     return Error{error.value()};
-  return Error{request["file"].get<std::string>() +
-               ": TypeScript and projects need Node.js 18 or newer, but \"node\" did not run; "
-               "install it, for example with: sudo apt install nodejs npm"};
+  Result<std::string> output = platform::read_file(folder.file("output"));
+  if (!output) {
+    return Error{request["file"].get<std::string>() +
+                 ": TypeScript and projects need Node.js 18 or newer, but \"node\" did not run; "
+                 "install it, for example with: sudo apt install nodejs npm"};
+  }
+  if (pipes != nullptr && has_project(output.value())) {
+    script::ProjectAnswers::connect(
+        project_line(output.value(), "answers"),
+        [pipes](std::string_view question) { return pipes->ask(question); });
+  }
+  return output;
 }
 
 bool imports_app(std::string_view text) {
@@ -108,7 +167,7 @@ bool is_typescript(std::string_view path) {
 Result<std::string> read_design_file(const std::string& path) {
   Result<std::string> text = read_input(path, project_bytes_max);
   if (!text || !needs_loader(path, text.value())) return text;
-  return run_loader({{"command", "load"}, {"file", path}});
+  return run_loader({{"command", "load"}, {"file", path}}, protect_input, !is_windows);
 }
 
 Result<std::string> test_file_for(const std::string& path, const std::string& route) {

@@ -1,36 +1,65 @@
 // cli/loader.cpp copies this folder, and runs this file with request.json beside it. The result is the
 // file "output", or else the file "error" with one message. The file "inputs" lists the files that were read.
+//
+// After loading a project, this program prints an empty line. It then reads a question from each line
+// of its input and prints the answer, until that input ends.
 
 import { readFileSync, writeFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
 import { design_script } from './project/design_script.mjs';
 import { files_read, InputError } from './project/input.mjs';
-import { new_test_file } from './test_file/new_test.mjs';
-import { project_script } from './project/project_script.mjs';
-import { start_server } from './serve_finding.mjs';
 import { find_tools } from './project/tools.mjs';
+
+/** @typedef {import('./project/project_host.mjs').ProjectHost} ProjectHost */
 
 const beside = (/** @type {string} */ name) => new URL(name, import.meta.url);
 
-/** @type {(file: string, settings: string) => Promise<string>} */
+/** @type {(file: string, settings: string) => Promise<{ script: string, host?: ProjectHost }>} */
 async function load(file, settings) {
   const script = await design_script(find_tools(file, settings, 'esbuild'), file);
-  if (!/\bfrom\s*["']netsplit\/app["']/.test(script)) return script;
-  return project_script(find_tools(file, settings, 'all'), file, script);
+  if (!/\bfrom\s*["']netsplit\/app["']/.test(script)) return { script };
+  const { open_project } = await import('./project/project_script.mjs');
+  return open_project(find_tools(file, settings, 'all'), file, script);
 }
 
-/** @param {Record<'command' | 'file' | 'route' | 'settings' | 'page', string>} request */
+/** @type {(request: Record<'command' | 'file' | 'route' | 'settings' | 'page', string>) => ReturnType<typeof load>} */
 async function run({ command, file, route, settings, page }) {
-  if (command === 'new') return new_test_file(find_tools(file, settings, 'all'), file, route);
-  if (command === 'serve') return start_server(file, page);
-  return load(file, settings);
+  if (command === 'load') return load(file, settings);
+  if (command === 'serve') return { script: await (await import('./serve_finding.mjs')).start_server(file, page) };
+  const { new_test_file } = await import('./test_file/new_test.mjs');
+  return { script: await new_test_file(find_tools(file, settings, 'all'), file, route) };
+}
+
+/** @type {(error: unknown) => string} */
+const message_of = (error) => (error instanceof InputError ? error.message : `the loader failed: ${error}`);
+
+/** @param {ProjectHost} host  An answer is JSON, or "!" and the reason why there is none. */
+async function answer_questions(host) {
+  process.on('SIGINT', () => {}); // the command line still explains what it has found
+  const lines = createInterface(process.stdin).on('close', () => process.exit());
+  /** @type {string | undefined} After an error, the servers are in an unknown state. */
+  let failure;
+  process.stdout.write('\n');
+  for await (const line of lines) {
+    const space = line.indexOf(' ');
+    try {
+      process.stdout.write(`${failure ?? JSON.stringify(await host.answer(line.slice(0, space), JSON.parse(line.slice(space))))}\n`);
+    } catch (error) {
+      failure = `!${message_of(error).replace(/\s+/g, ' ')}`;
+      process.stdout.write(`${failure}\n`);
+    }
+  }
 }
 
 const request = JSON.parse(readFileSync(beside('request.json'), 'utf8'));
+let host;
 try {
-  writeFileSync(beside('output'), await run(request));
+  const result = await run(request);
+  writeFileSync(beside('output'), result.script);
+  host = result.host;
 } catch (error) {
-  const message = error instanceof InputError ? error.message : `${request.file}: the loader failed: ${error}`;
-  writeFileSync(beside('error'), message);
-  process.exitCode = 1;
+  writeFileSync(beside('error'), error instanceof InputError ? error.message : `${request.file}: ${message_of(error)}`);
 }
 writeFileSync(beside('inputs'), [...files_read].join('\n'));
+if (host && request.connects) await answer_questions(host);
+process.exit(); // this ends the servers too

@@ -163,6 +163,8 @@ std::vector<CoverageLine> remark_lines(const VerifyReport& report) {
   }
   if (const Phrase texts = remarks_phrase(report, Remark::assumption, "; "); !texts.empty())
     lines.push_back({phrase("Assumed"), texts});
+  if (const Phrase texts = remarks_phrase(report, Remark::no_proof, "; "); !texts.empty())
+    lines.push_back({phrase("No proof"), texts});
   return lines;
 }
 

@@ -179,7 +179,7 @@ void write_pretty(const Json& json, std::size_t indent, std::size_t column, std:
 
 Result<Json> parse_json(std::string_view text, std::string_view where) {
   const std::string prefix = std::string(where) + ": ";
-  const bool has_project = text.find("\\n//# process: ") != text.npos;  // see script_bundle.h
+  const bool has_project = text.find("\\n//# project: ") != text.npos;  // see script_bundle.h
   const std::size_t bytes_max = has_project ? project_bytes_max : json_bytes_max;
   if (text.size() > bytes_max) {
     return Error{prefix + phrase("longer than {} KiB", {bytes_max >> 10})};

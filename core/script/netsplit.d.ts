@@ -116,7 +116,9 @@ declare const netsplitHost: {
   project: string;
   /** The variant of the reference run that this is, if it is one. */
   referenceRun: "early" | "other" | "late" | null;
-  /** Returns what the project's process does after the last of these events. All texts are JSON. */
+  /** Returns the JSON with which one of the project's programs answers. Its name begins the question. */
+  ask(question: string): string;
+  /** In a finding that 0.6.0 has saved, returns what the process does after the last of these events. */
   runProcess(events: string[]): string;
   /** Makes the verdict "not tested", for this reason. */
   refuse(reason: string): never;
@@ -602,7 +604,7 @@ declare module "netsplit/parts" {
     /** For each request, the arguments of the handle's method, as an explanation writes them. */
     static signatures: Record<string, (fields: Record<string, any>) => unknown[]>;
     /** The fields whose changes an explanation shows. */
-    static publicState(part: any): Record<string, any>;
+    static publicState(part: any, compared?: any): Record<string, any>;
     static table(part: SeenNode, records: Record<string, any>[], title?: string): ProtocolView & { rows: ViewRow[] };
     get options(): Record<string, any>;
   }

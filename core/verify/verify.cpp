@@ -179,11 +179,13 @@ class Verifier {
           break;
         }
       }
+      drop_doubtful_proofs();
       exclude_decided();
       shorten_after_failure();
     }
     report_.stop = reason_to_stop();
     finish_single_faults();
+    drop_doubtful_proofs();
     conclude();
     return std::move(report_);
   }
@@ -557,6 +559,19 @@ class Verifier {
            run.step_unrecorded()) {
     }
     return probe.coverage().unhandled_failures.empty();
+  }
+
+  // The model checkers continue, because their counterexamples are still real runs.
+  void drop_doubtful_proofs() {
+    const auto has_doubt = [](const fuzz::ScriptCoverage& coverage) {
+      return std::any_of(coverage.remarks.begin(), coverage.remarks.end(),
+                         [](const auto& one) { return one.first == Remark::no_proof; });
+    };
+    if (!has_doubt(random_->tally().coverage) && !has_doubt(single_faults_->tally().coverage) &&
+        !has_doubt(timed_probe_.coverage()) && !has_doubt(untimed_probe_.coverage()))
+      return;
+    for (VerifiedProperty& property : report_.properties)
+      property.proof = property.timed_part = property.untimed_part = std::nullopt;
   }
 
   void conclude() {

@@ -1,13 +1,21 @@
 // The clock, the random numbers and the timers of a process. The clock starts at the time that comes
 // with a request, and advances by a millisecond with each event, or to the end of a timer.
 
-import { host, next_id, site_of, start_ms } from './host.js';
+import { current_site, host, next_id, start_ms } from './host.js';
+import { own_place_in } from './sites.js';
 
-/** @typedef {{ run: () => void, delay_ms: number, due_ms: number, repeats: boolean, has_ref: boolean, is_own: boolean, request: any }} Timer */
+/**
+ * @typedef {object} Timer
+ * @property {() => void} run
+ * @property {number} delay_ms
+ * @property {number} due_ms
+ * @property {boolean} repeats
+ * @property {boolean} has_ref
+ * @property {boolean} is_housekeeping  it runs only if it has a reference
+ * @property {import('./host.js').ActiveRequest | null} request
+ */
 
-function note_input() {
-  if (host.is_loading && !host.request && site_of()) host.depends_on_request = true;
-}
+const { AsyncResource } = netsplitRunner.require('node:async_hooks');
 
 /** @param {Int32Array} state  This is Chris Doty-Humphrey's generator sfc32. */
 function next_word(state) {
@@ -40,10 +48,18 @@ function stream_of(seed, place) {
   return state;
 }
 
+/** @type {(purpose: string) => number} From 0 to 1. The project's own numbers do not depend on it. */
+export const private_random = (purpose) =>
+  next_word(stream_of(host.request?.seed ?? 0, `${purpose} ${current_site()?.place}`)) / 2 ** 32;
+
+function drawing_place() {
+  if (host.request) host.request.has_drawn = true;
+  return current_site()?.place ?? '';
+}
+
 /** @type {<T extends ArrayBufferView>(array: T) => T} */
 export function fill_random(array) {
-  note_input();
-  const stream = stream_of(host.request?.seed ?? 0, site_of()?.place ?? '');
+  const stream = stream_of(host.request?.seed ?? 0, drawing_place());
   const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
   for (let i = 0; i < bytes.length; ++i) bytes[i] = next_word(stream);
   return array;
@@ -52,63 +68,105 @@ export function fill_random(array) {
 // A seed is 1000 times the number of the delivery, plus that of the request. Consecutive deliveries draw
 // from opposite halves, so that a duplicate flips each coin the other way.
 Math.random = () => {
-  note_input();
-  const [seed, place] = [host.request?.seed ?? 0, site_of()?.place ?? ''];
+  const [seed, place] = [host.request?.seed ?? 0, drawing_place()];
   const half = (next_word(stream_of(seed % 1000, place)) + Math.floor(seed / 1000)) % 2;
   const stream = stream_of(seed, place);
   return (half + (next_word(stream) * 2 ** 20 + (next_word(stream) >>> 12)) / 2 ** 52) / 2;
 };
 
 const NativeDate = Date;
-NativeDate.now = () => {
-  note_input();
-  return host.now_ms;
-};
+NativeDate.now = () => host.now_ms;
 globalThis.Date = new Proxy(NativeDate, {
   construct: (target, given, subclass) => Reflect.construct(target, given.length > 0 ? given : [NativeDate.now()], subclass),
   apply: () => String(new Date()),
 });
 NativeDate.prototype.constructor = Date;
 
+// Without an argument, these methods would read the real clock.
+const formats = Intl.DateTimeFormat.prototype;
+for (const name of ['format', 'formatToParts']) {
+  const { get, value } = Object.getOwnPropertyDescriptor(formats, name) ?? {};
+  Object.defineProperty(formats, name, {
+    get() {
+      return (time = Date.now()) => (value ?? get?.call(this)).call(this, time);
+    },
+  });
+}
+
 /** @type {Map<number, Timer>} */
 const timers = new Map();
 /** @type {Set<number>} The timers that the simulator knows. */
 const armed = new Set();
-/** @type {Map<number, () => void>} */
-const immediates = new Map();
 let idle_ticks = 0;
 
-/** @type {(id: number, timer?: Timer) => object} */
+/** @type {(id: number, timer: Timer) => object} */
 function handle_of(id, timer) {
   const set_ref = (/** @type {boolean} */ has_ref) => () => {
-    if (timer) timer.has_ref = has_ref;
+    timer.has_ref = has_ref;
     return handle;
   };
-  const handle = { ref: set_ref(true), unref: set_ref(false), hasRef: () => timer?.has_ref, close: () => clear(id), [Symbol.toPrimitive]: () => id };
+  const handle = {
+    ref: set_ref(true),
+    unref: set_ref(false),
+    hasRef: () => timer.has_ref,
+    close: () => clear(id),
+    refresh() {
+      timers.delete(id);
+      timers.set((id = next_id()), timer);
+      timer.due_ms = host.now_ms + timer.delay_ms;
+      return handle;
+    },
+    [Symbol.toPrimitive]: () => id,
+  };
   return handle;
 }
+
+// The long timers of these packages close idle connections, which changes no outcome.
+const pool_at_top_of_stack = /^.*\n +at node_modules\/(pg-pool|postgres|tarn)(\n|$)/;
+const pool_timer_ms_min = 10_000;
 
 /** @param {boolean} repeats */
 const timer_function = (repeats) => (/** @type {Function} */ callback, delay = 0, /** @type {unknown[]} */ ...values) => {
   const delay_ms = delay >= 1 && delay < 2 ** 31 ? Math.trunc(delay) : 1;
+  const stack = repeats || delay_ms >= pool_timer_ms_min ? String(new Error().stack) : '';
+  const is_of_pool = pool_at_top_of_stack.test(stack);
+  /** @type {Timer} */
+  const timer = {
+    run: AsyncResource.bind(() => callback(...values)),
+    delay_ms,
+    due_ms: host.now_ms + delay_ms,
+    repeats,
+    has_ref: !is_of_pool,
+    is_housekeeping: is_of_pool || (repeats && own_place_in(stack) === undefined),
+    request: host.request,
+  };
   const id = next_id();
-  const is_own = !repeats || site_of() !== undefined;
-  const timer = { run: () => callback(...values), delay_ms, due_ms: host.now_ms + delay_ms, repeats, has_ref: true, is_own, request: host.request };
   timers.set(id, timer);
   return handle_of(id, timer);
 };
-const clear = (/** @type {unknown} */ handle) => void (timers.delete(Number(handle)) || immediates.delete(Number(handle)));
+const clear = (/** @type {unknown} */ handle) => void timers.delete(Number(handle));
+
+/** @type {(delay_ms: number, value?: unknown) => Promise<unknown>} */
+export const sleep = (delay_ms, value) => new Promise((resolve) => setTimeout(resolve, delay_ms, value));
+
+const ignore = () => {};
 
 Object.assign(globalThis, {
-  setTimeout: timer_function(false), setInterval: timer_function(true), clearTimeout: clear, clearInterval: clear, clearImmediate: clear,
-  setImmediate(/** @type {Function} */ callback, /** @type {unknown[]} */ ...values) {
-    const id = next_id();
-    immediates.set(id, () => callback(...values));
-    return handle_of(id);
-  },
-  queueMicrotask: (/** @type {() => void} */ callback) => void Promise.resolve().then(callback),
-  performance: { now: () => Date.now() - start_ms, timeOrigin: start_ms },
+  setTimeout: Object.assign(timer_function(false), { [Symbol.for('nodejs.util.promisify.custom')]: sleep }),
+  setInterval: timer_function(true),
+  clearTimeout: clear,
+  clearInterval: clear,
 });
+Object.defineProperty(globalThis, 'performance', {
+  value: { now: () => Date.now() - start_ms, timeOrigin: start_ms, mark: ignore, measure: ignore },
+});
+
+AbortSignal.timeout = (delay_ms) => {
+  const controller = new AbortController();
+  const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
+  setTimeout(() => controller.abort(reason), delay_ms).unref();
+  return controller.signal;
+};
 
 /** @param {number} id */
 export function fire_timer(id) {
@@ -116,18 +174,10 @@ export function fire_timer(id) {
   armed.delete(id);
   if (!timer) return;
   host.now_ms = Math.max(host.now_ms, timer.due_ms);
-  host.request = timer.request ?? host.request;
   timer.due_ms = host.now_ms + timer.delay_ms;
   if (timer.repeats) idle_ticks += 1;
   else timers.delete(id);
   timer.run();
-}
-
-// Returns false if there was none.
-export function run_immediate() {
-  const [first] = immediates;
-  if (first && immediates.delete(first[0])) first[1]();
-  return first !== undefined;
 }
 
 /** @param {unknown} request */
@@ -143,7 +193,7 @@ export function update_timers(idle_ticks_max) {
   const is_busy = host.active.size + host.calls.size > 0;
   if (host.active.size > 0) idle_ticks = 0;
   const is_wanted = (/** @type {Timer | undefined} */ timer) =>
-    timer && (timer.has_ref || timer.is_own) && (is_busy || (timer.has_ref && !timer.repeats) || idle_ticks < idle_ticks_max);
+    timer && (timer.has_ref || !timer.is_housekeeping) && (is_busy || (timer.has_ref && !timer.repeats) || idle_ticks < idle_ticks_max);
   for (const id of armed) {
     if (!is_wanted(timers.get(id)) && armed.delete(id)) host.commands.push({ cancel: id });
   }

@@ -4,6 +4,7 @@ import project from 'netsplit:data';
 import { routes } from 'netsplit:routes';
 import { refuse } from './host.js';
 import { NextRequest } from './next.js';
+import { call_node_handler } from './node_handlers.js';
 import { define_deno, served } from './served.js';
 
 /** @typedef {import('./incoming.js').Incoming} Incoming */
@@ -16,10 +17,9 @@ const loaded = [];
 export async function load_routes(setup) {
   if (project.uses_deno) define_deno();
   setup?.();
-  for (const { load, node, express } of routes) {
+  for (const { load } of routes) {
     const module = await load();
     loaded.push({ module, server: served.splice(0).at(-1) });
-    if (express?.()) node();  // so that they are part of the heap's snapshot
   }
 }
 
@@ -41,7 +41,7 @@ async function call_fetch_handler(handler, { url, method, headers, body, params 
 /** @param {Incoming} incoming */
 export async function call_handler(incoming) {
   const { module, server } = loaded[incoming.route];
-  const { node, express } = routes[incoming.route];
+  const { may_be_for_node, express } = routes[incoming.route];
   const name = incoming.export ?? (incoming.method in module ? incoming.method : undefined);
   const exports = [module.default, ...Object.values(module)];
   const handler = name ? module[name] : server?.handler ?? exports.find(is_app) ?? module.default;
@@ -51,5 +51,5 @@ export async function call_handler(incoming) {
   }
   if (incoming.arguments) return { status: 200, body: JSON.stringify(await handler(...incoming.arguments)) ?? '' };
   const is_for_node = is_express(handler) || (server && !name ? server.is_for_node : !handler.fetch && name !== incoming.method && handler.length > 1);
-  return is_for_node && node ? node().call_node_handler(handler, incoming, module, express?.()) : call_fetch_handler(handler, incoming);
+  return is_for_node && may_be_for_node ? call_node_handler(handler, incoming, module, express?.()) : call_fetch_handler(handler, incoming);
 }

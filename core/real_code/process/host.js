@@ -1,12 +1,16 @@
 // The process's connection to the simulator (core/script/parts/app/process_node.js).
 //
 // Events:    { request, number, now, seed, explains, day, shift }   { call, result }   { call, failure }   { timer }
-// Commands:  { call, to, message, fields, transaction, is_http }   { timer, delay_ms }   { cancel }
+// Commands:  { call, to, message, fields, payload, is_http }   { timer, delay_ms }   { cancel }
 //            { respond, response }   { log }   { refusal }
 
 import { masked } from './secrets.js';
+import { causes, current_site, own_place_in, packages_in } from './sites.js';
+import { start_ms } from './start_time.js';
 
-/** @typedef {{ offset: number, place: string, callee: string }} Site  a call in the project's own code */
+export { current_site, start_ms };
+
+/** @typedef {import('./sites.js').Site} Site */
 /**
  * @typedef {object} ActiveRequest
  * @property {number} number
@@ -15,6 +19,8 @@ import { masked } from './secrets.js';
  * @property {number} [day]  since the first request
  * @property {number} [shift]  of the event's date, in seconds
  * @property {Map<string, Int32Array>} streams  of random numbers, by the line that draws them
+ * @property {boolean} [has_drawn]  a random number, here or in the database
+ * @property {string} [latest_place]  of a call in the project's own code
  * @property {Headers} [headers]
  * @property {Record<string, any>} [user]  who is signed in
  * @property {Map<string, string>} failed_calls  each with the name of its effect, or "" for a call to a store
@@ -23,15 +29,26 @@ import { masked } from './secrets.js';
  * @property {Report} report  for a verdict "not tested", and for the gaps of other verdicts
  */
 /**
- * @typedef {{ error?: string, written: string[], misses: object[], updates: object[], assumptions: string[], calls: number, effects: string[] }} Report
+ * @typedef {object} Report
+ * @property {string} [error]  the latest one that the handler has met or logged
+ * @property {string[]} written  the table of each write
+ * @property {{ table: string, text: string }[]} misses  the statements that have found no row
+ * @property {{ table: string, text: string, offset?: number, why: string }[]} updates
+ * @property {string[]} rejections  the statements that the database has rejected
+ * @property {object[]} [unknown]  what a request to Supabase has named, but the schema lacks
+ * @property {string[]} assumptions
+ * @property {number} calls
+ * @property {string[]} effects
  */
-
-export const start_ms = 1_767_225_600_000;  // usual_start_date_ms in core/run/setup.h
 
 export const host = {
   now_ms: start_ms,
-  /** @type {ActiveRequest | null} The request on whose behalf the code is running. */
-  request: null,
+  /** @type {ActiveRequest | null} */
+  latest_request: null,
+  /** @returns {ActiveRequest | null} The request on whose behalf the code is running. */
+  get request() {
+    return causes.getStore()?.request ?? this.latest_request;
+  },
   /** @type {Set<ActiveRequest>} */
   active: new Set(),
   /** @type {object[]} */
@@ -41,40 +58,16 @@ export const host = {
   /** @type {string | null} */
   refusal: null,
   is_loading: false,  // the project's top-level code is running
-  depends_on_request: false,  // the project's top-level code reads the clock or a random number
 };
 
 let last_id = 0;
 export const next_id = () => ++last_id;
 
-/**
- * The innermost call in the project's own code.
- * @param {string} [method]  picks among several calls on one line
- * @param {string} [stack]
- * @returns {Site | undefined}
- */
-export function site_of(method, stack = new Error().stack ?? '') {
-  for (const [, line, column] of stack.matchAll(/process\.js:(\d+):(\d+)/g)) {
-    /** @type {[number, number, string, string][]} */
-    const all = Reflect.get(globalThis, 'netsplitSites')?.[line] ?? [];
-    const named = all.filter((site) => site[3].endsWith(`.${method}`));
-    const candidates = named.length > 0 ? named : all;
-    const site = candidates.find(([at]) => at >= Number(column)) ?? candidates.at(-1);
-    if (site) return { offset: site[1], place: site[2], callee: site[3] };
-  }
-  return undefined;
-}
-
-/**
- * Where something has gone wrong, as the beginning of a message.
- * @param {string} [stack]
- */
-export function place_of(stack = new Error().stack ?? '') {
-  /** @type {[number, string][]} */
-  const starts = Reflect.get(globalThis, 'netsplitPackages') ?? [];
-  const names = [...stack.matchAll(/process\.js:(\d+):/g)].flatMap(([, line]) => starts.filter(([start]) => start <= Number(line)).at(-1)?.[1] || []);
-  const name = host.is_loading ? names.at(-1) : names[0];  // the project imports the outermost one
-  const place = [site_of('', stack)?.place, name && `in the package ${name}`].filter(Boolean).join(', ');
+/** @type {(stack?: string) => string} Where something has gone wrong, as the start of a message. */
+export function place_of(stack = new Error().stack) {
+  // While a module loads, the outermost package is the one that the project imports.
+  const name = packages_in(stack).at(host.is_loading ? -1 : 0);
+  const place = [own_place_in(stack), name && `in the package ${name}`].filter(Boolean).join(', ');
   return place && `${place}: `;
 }
 
@@ -85,40 +78,9 @@ export function place_of(stack = new Error().stack ?? '') {
  * @param {Site} [site]
  * @returns {never}
  */
-export function refuse(what, advice, site) {
-  host.refusal ??= `${site?.place ? `${site.place}: ` : site_of() ? `${site_of()?.place}: ` : place_of()}Netsplit does not support ${what}; ${advice}`;
+export function refuse(what, advice, site = host.is_loading ? undefined : current_site()) {
+  host.refusal ??= `${site?.place ? `${site.place}: ` : place_of()}Netsplit does not support ${what}; ${advice}`;
   throw new Error(host.refusal);
-}
-
-/** @type {Map<string, (Site | undefined)[]>} By client and command. */
-const unsent_calls = new Map();
-
-// A client sends a command later than the user's code calls it, so platform.mjs makes it call this
-// with the method that queues the command.
-Object.assign(globalThis, {
-  /** @type {(prototype: any, method: string, name_of: (self: any, ...given: any[]) => string) => void} */
-  netsplitTraceCalls(prototype, method, name_of) {
-    const original = prototype[method];
-    if (!original) return;
-    prototype[method] = function (/** @type {unknown[]} */ ...given) {
-      const name = name_of(this, ...given).toLowerCase();
-      unsent_calls.set(name, [...unsent_calls.get(name) ?? [], site_of(name)]);
-      return original.apply(this, given);
-    };
-  },
-});
-
-/** @type {Map<string, Site | undefined>} */
-const latest_sites = new Map();
-
-/**
- * The site of the oldest call that a client has queued under this name. A client's own retry has none.
- * @param {string} name
- * @param {string} [request]  identifies the request, so that a retry gets the site of the first attempt
- */
-export function take_site(name, request = name) {
-  if (unsent_calls.get(name)?.length) latest_sites.set(request, unsent_calls.get(name)?.shift());
-  return latest_sites.get(request);
 }
 
 export const replace_advice = 'list the module that uses it under replace in the test file';
@@ -174,7 +136,7 @@ export const shortened = (text, length_max = 150) =>
 
 /**
  * Sends a request to a part. The promise never rejects, and has the event that ends the call.
- * @param {{ to: string, message: string, fields: Record<string, any>, transaction?: number, is_http?: boolean }} request
+ * @param {{ to: string, message: string, fields: Record<string, any>, payload?: unknown, is_http?: boolean }} request
  * @param {Site | undefined} site
  * @param {string} text  the arguments, as a finding shows them
  * @returns {Promise<{ call: number, result?: any, failure?: string }>}
@@ -185,7 +147,7 @@ export function call_part({ fields, ...request }, site, text) {
   if (host.request) host.request.report.calls += 1;
   if (request.message === 'Perform') host.request?.report.effects.push(fields.action);
   host.commands.push({ call, ...request, fields: { ...fields, ...origin } });
-  return new Promise((settle) => host.calls.set(call, { settle, request: host.request, action: fields.action ?? '', sent: [request.to, request.message, fields] }));
+  return new Promise((settle) => host.calls.set(call, { settle, request: host.request, action: fields.action ?? '', sent: [request.to, request.message, request.payload ? text : fields] }));
 }
 
 /**

@@ -1,6 +1,5 @@
 // The request that the handler gets: a provider's signed event, or a user's request.
 
-import { Buffer } from 'buffer/';
 import project from 'netsplit:data';
 import { host } from './host.js';
 import { hmac, test } from './replacements.js';

@@ -2,8 +2,9 @@
 
 import project from 'netsplit:data';
 import { call_notes, call_part, refuse, scoped_key, shown } from './host.js';
-import { postgrest_response } from './postgrest.js';
-import { upstash_response } from './redis_commands.js';
+import { neon_response } from './neon.js';
+import { postgrest_response } from './postgrest/index.js';
+import { upstash_response } from './upstash.js';
 import { test } from './replacements.js';
 import { masked } from './secrets.js';
 import { stripe_response } from './stripe_api.js';
@@ -57,7 +58,8 @@ export async function send(request) {
   const stated = Object.entries(test.options.responses ?? {}).find(([pattern]) => matches(pattern, route));
   if (stated) return stated_response(request, ...stated);
   if (url.hostname.endsWith('.upstash.io') && project.uses_redis) return upstash_response(request);
-  if (url.pathname.startsWith('/rest/v1/')) return postgrest_response(request);
+  if (request.headers.has('neon-connection-string')) return neon_response(request);
+  if (url.pathname.startsWith('/rest/v1/') && project.catalog) return postgrest_response(request);
   if (method === 'GET' && url.pathname === '/auth/v1/user') return user_response(request);
   return refuse(`a request to ${url.host}, or to any other real host`, `give its response in the test file: responses: { "${route}": {} }`, site);
 }

@@ -22,6 +22,11 @@ export class NextRequest extends Request {
 
 class NextResponse extends Response {
   get cookies() { return cookies_of(); }
+  /** @type {typeof Response.json} */
+  static json = (...given) => Object.setPrototypeOf(Response.json(...given), NextResponse.prototype);
+  /** @type {(url: string | URL, options?: any) => Response} */
+  static redirect = (url, options = 307) =>
+    new NextResponse(null, { status: options.status ?? options, headers: { location: String(url) } });
 }
 
 /** @param {string} name */

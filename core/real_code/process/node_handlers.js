@@ -1,7 +1,7 @@
 // Calls a handler that takes Node's request and response: an app, a router or a controller of Express,
 // or an API route of the pages router of Next.js.
 
-import { IncomingMessage, ServerResponse } from './node_http.js';
+import { exchange } from './node_http.js';
 
 /** @typedef {import('./incoming.js').Incoming} Incoming */
 
@@ -28,7 +28,7 @@ function add_next_helpers(request, response, { url, headers, body, params }, con
   request.cookies = Object.fromEntries([...(headers.get('cookie') ?? '').matchAll(/([^=;\s]+)=([^;]*)/g)].map(([, name, value]) => [name, decodeURIComponent(value)]));
   if (config?.api?.bodyParser !== false) request.body = body && headers.get('content-type')?.includes('json') ? JSON.parse(body) : body;
   Object.assign(response, {
-    status: (/** @type {number} */ status) => response.writeHead(status),
+    status: (/** @type {number} */ statusCode) => Object.assign(response, { statusCode }),
     json: (/** @type {unknown} */ value) => void response.end(JSON.stringify(value)),
     send: (/** @type {unknown} */ value) => void response.end(typeof value === 'string' ? value : JSON.stringify(value)),
     redirect: () => response.writeHead(307).end(),
@@ -37,13 +37,15 @@ function add_next_helpers(request, response, { url, headers, body, params }, con
 
 /** @type {(handler: any, incoming: Incoming, module: Record<string, any>, express: any) => Promise<import('./handlers.js').Reply>} */
 export const call_node_handler = (handler, incoming, module, express) => new Promise((resolve, reject) => {
-  const { url, method, headers, body, user } = incoming;
-  const request = Object.assign(new IncomingMessage(headers, body), { method, url: url.replace(/^https:\/\/[^/]*/, ''), user });
-  const response = new ServerResponse();
-  response.on('finish', () => resolve({ status: response.statusCode, body: response.text }));
-  if (!express && !handler.listen) add_next_helpers(request, response, incoming, module.config);
   const app = express && !handler.listen ? mounted(express, handler, incoming) : handler;
-  const fall_through = (/** @type {any} */ error) => error && !(error.status < 500) ? reject(error)
-    : resolve({ status: error?.status ?? 404, body: error?.message ?? `no route matches ${method} ${request.url}; check path in the test file` });
-  Promise.resolve(app(request, response, fall_through)).catch(reject);
+  exchange(incoming, async (request, response) => {
+    const fall_through = (/** @type {any} */ error) => error && !(error.status < 500) ? reject(error)
+      : resolve({ status: error?.status ?? 404, body: error?.message ?? `no route matches ${request.method} ${request.url}; check path in the test file` });
+    try {
+      if (!express && !handler.listen) add_next_helpers(request, response, incoming, module.config);
+      await app(Object.assign(request, { user: incoming.user }), response, fall_through);
+    } catch (error) {
+      reject(error);
+    }
+  }).then(resolve, reject);
 });

@@ -1,101 +1,69 @@
-// node:http and node:https, as clients such as Stripe's and axios use them, and as Express does.
+// node:http and node:https. Both ends of each request are Node's own code, joined by two sockets in
+// memory. An outgoing request ends in network.js, and an incoming one in the project's handler.
 
-import { Buffer } from 'buffer/';
-import EventEmitter from 'events/';
-import { Readable, Writable } from 'readable-stream';
-import { host, site_of } from './host.js';
+import { current_site } from './host.js';
 import { send } from './network.js';
 import { note_served } from './served.js';
+import { Socket } from './sockets.js';
 
-// Express replaces the prototypes of both messages, so they have no private fields.
-export class IncomingMessage extends Readable {
-  /**
-   * @param {Headers} headers
-   * @param {string} body
-   */
-  constructor(headers, body) {
-    super({ read() {} });
-    const socket = Object.assign(new EventEmitter(), { readable: true, writable: true, encrypted: true, remoteAddress: '192.0.2.1' });
-    Object.assign(this, { headers: Object.fromEntries(headers), rawHeaders: [...headers].flat(), httpVersion: '1.1', complete: true, socket, connection: socket });
-    this.push(Buffer.from(body));
-    this.push(null);
-  }
-}
+/** @typedef {import('node:http').RequestListener} Listener */
 
-/** The stream emits "finish" when `text` is complete. */
-class OutgoingMessage extends Writable {
-  text = '';
-  headersSent = false;
-  finished = false;
-  /** @type {Record<string, any>} */
-  _headers = {};
+/** @type {typeof import('node:http')} */
+const http = netsplitRunner.require('node:http');
+const { text } = netsplitRunner.require('node:stream/consumers');
+const { urlToHttpOptions } = netsplitRunner.require('node:url');
 
-  constructor() { super({ autoDestroy: false }); }
-
-  /** @type {(chunk: Buffer, encoding: string, done: () => void) => void} */
-  _write(chunk, encoding, done) {
-    this.text += chunk;
-    done();
-  }
-
-  /** @param {any[]} given */
-  end(...given) {
-    this.headersSent = this.finished = true;
-    return super.end(...given);
-  }
-
-  /** @type {(name: string, value: unknown) => this} */
-  setHeader(name, value) {
-    if (this.headersSent) throw new Error('Cannot set headers after they are sent to the client');
-    this._headers[name.toLowerCase()] = value;
-    return this;
-  }
-  /** @param {string} name */
-  getHeader(name) { return this._headers[name.toLowerCase()]; }
-  /** @param {string} name */
-  hasHeader(name) { return name.toLowerCase() in this._headers; }
-  /** @param {string} name */
-  removeHeader(name) { delete this._headers[name.toLowerCase()]; }
-  getHeaders() { return { ...this._headers }; }
-  getHeaderNames() { return Object.keys(this._headers); }
-  flushHeaders() {}
-  setTimeout() { return this; }  // the simulator's call has a timeout of its own
-  abort() { this.destroy(); }
-}
-
-export class ServerResponse extends OutgoingMessage {
-  statusCode = 200;
-
-  /** @param {number} status */
-  writeHead(status) {
-    this.statusCode = status;
-    return this;
-  }
-}
-
-/** @type {(target: any, ...more: any[]) => OutgoingMessage} */
-function request(target, ...more) {
-  const has_url = typeof target === 'string' || target instanceof URL;
-  const { method = 'GET', hostname, protocol = 'https:', port, path = '/', headers, ...options } = has_url ? { ...more[0] } : target;
-  const url = new URL(has_url ? target : `${protocol.replace(/:?$/, ':')}//${hostname ?? options.host}${port ? `:${port}` : ''}${path}`);
-  const [site, active] = [site_of(), host.request];
-  const outgoing = new OutgoingMessage();
-  for (const [name, value] of Object.entries(headers ?? {})) outgoing.setHeader(name, value);
-  if (typeof more.at(-1) === 'function') outgoing.on('response', more.at(-1));
-  queueMicrotask(() => outgoing.emit('socket', Object.assign(new EventEmitter(), { connecting: false, setKeepAlive() {}, setTimeout() {} })));
-  outgoing.on('finish', async () => {
-    host.request = active;
-    const response = await send({ method: method.toUpperCase(), url, headers: new Headers(outgoing.getHeaders()), body: outgoing.text, site })
-      .catch((error) => void outgoing.emit('error', error));
-    if (!response) return;
-    outgoing.emit('response', Object.assign(new IncomingMessage(response.headers, await response.text()), { statusCode: response.status, statusMessage: '', req: outgoing }));
+// A server starts a real interval, so all heaps share one.
+if (!netsplitShared.has('http')) {
+  const server = http.createServer({ requestTimeout: 0 }, (request, response) => {
+    response.sendDate = false;
+    Reflect.get(request.socket, 'listener')(request, response);
   });
-  return outgoing;
+  netsplitShared.set('http', server);
 }
+
+/** @type {(listener: Listener) => Socket} */
+function socket_to(listener) {
+  const [client, server] = [new Socket(), Object.assign(new Socket(), { listener, encrypted: true })];
+  for (const [from, to] of [[client, server], [server, client]]) {
+    from.peer.on_data = (chunk) => void setImmediate(to.peer.send, chunk);
+    from.peer.on_end = () => void setImmediate(to.peer.end);
+  }
+  netsplitShared.get('http').emit('connection', server);
+  return client;
+}
+
+/**
+ * Sends a request to the listener, and returns its response.
+ * @type {(incoming: import('./incoming.js').Incoming, listener: Listener) => Promise<import('./handlers.js').Reply>}
+ */
+export const exchange = ({ url, method, headers, body }, listener) =>
+  new Promise((resolve, reject) => {
+    const options = { method, headers: Object.fromEntries(headers), createConnection: () => socket_to(listener) };
+    http
+      .request(url.replace(/^https/, 'http'), /** @type {any} */ (options), async (response) =>
+        resolve({ status: response.statusCode ?? 0, body: await text(response) }),
+      )
+      .on('error', reject)
+      .end(body);
+  });
+
+/** @type {(protocol: string, site?: import('./host.js').Site) => Listener} */
+const service_listener = (protocol, site) => async (request, response) => {
+  const { method = 'GET', url: path = '/' } = request;
+  const url = new URL(path, `${protocol}//${request.headers.host}`);
+  const headers = new Headers(/** @type {Record<string, string>} */ (request.headers));
+  try {
+    const result = await send({ method, url, headers, body: await text(request), site });
+    response.writeHead(result.status, Object.fromEntries(result.headers)).end(await result.text());
+  } catch {
+    response.destroy(); // the client reports "socket hang up"
+  }
+};
 
 /** @param {any[]} given */
 function createServer(...given) {
-  const server = Object.assign(new EventEmitter(), {
+  const server = Object.assign(new (netsplitRunner.require('node:events'))(), {
     listen() {
       note_served(given.at(-1), true);
       return server;
@@ -104,7 +72,25 @@ function createServer(...given) {
   return server;
 }
 
-export const node_http = {
-  request, get: (/** @type {any} */ target, /** @type {any[]} */ ...more) => request(target, ...more).end(), createServer, IncomingMessage, ServerResponse,
-  Agent: class {}, globalAgent: {}, METHODS: ['DELETE', 'GET', 'HEAD', 'OPTIONS', 'PATCH', 'POST', 'PUT'], STATUS_CODES: {},
-};
+/** @param {'http:' | 'https:'} protocol */
+export function node_http(protocol) {
+  /** @param {any[]} given  an address, options and a callback, each of which is optional */
+  function request(...given) {
+    const callback = typeof given.at(-1) === 'function' ? given.pop() : undefined;
+    const has_url = typeof given[0] === 'string' || given[0] instanceof URL;
+    const options = { ...(has_url && urlToHttpOptions(new URL(given.shift()))), ...given[0] };
+    const listener = service_listener(protocol, current_site());
+    const transport = { protocol: 'http:', agent: undefined, createConnection: () => socket_to(listener) };
+    return http.request({ ...options, ...transport, defaultPort: protocol === 'http:' ? 80 : 443 }, callback);
+  }
+  const { Agent, IncomingMessage, OutgoingMessage, ServerResponse, METHODS, STATUS_CODES } = http;
+  return {
+    ...{ Agent, IncomingMessage, OutgoingMessage, ServerResponse, METHODS, STATUS_CODES },
+    validateHeaderName: http.validateHeaderName,
+    validateHeaderValue: http.validateHeaderValue,
+    globalAgent: {},
+    createServer,
+    request,
+    get: (/** @type {any[]} */ ...given) => request(...given).end(),
+  };
+}

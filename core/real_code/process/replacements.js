@@ -3,7 +3,7 @@
 
 import { node_crypto } from './crypto.js';
 import { database_advice, database_of } from './databases.js';
-import { call_notes, call_part, host, refuse, scoped_key, shown, site_of, with_others_unsupported } from './host.js';
+import { call_notes, call_part, current_site, host, refuse, scoped_key, shown, with_others_unsupported } from './host.js';
 import { masked } from './secrets.js';
 
 /** @type {{ options: Record<string, any> }} */
@@ -67,7 +67,7 @@ const stubbed = (name, result) => new Proxy(function () {}, {
   getPrototypeOf: () => stubbed(name, result),  // esbuild looks for named imports there
   construct: () => stubbed(name, result),
   apply(target, self, given) {
-    const site = site_of(name.split('.').at(-1));
+    const site = current_site();
     let is_factory = host.is_loading;
     const done = Promise.resolve().then(() => is_factory ? stubbed(name, result) : perform(name, given, site).then(() => result));
     return new Proxy(done, {
@@ -97,7 +97,7 @@ function observed(name, value, owner, wrapper) {
     },
     construct: (target, given) => observed(name, new target(...given)),
     apply(target, self, given) {
-      const site = site_of(name.split('.').at(-1));
+      const site = current_site();
       const own = given.some((one) => typeof one === 'function') ? { has_run: false } : wrapper;
       const result = target.apply(owner, given.map((one) => typeof one !== 'function' || !own ? one : new Proxy(one, {
         apply(...call) {

@@ -1,7 +1,7 @@
 // Stripe's API. A retrieval returns the object as it is when the simulated Stripe gets the request.
 
 import project from 'netsplit:data';
-import { call_part, host, refuse, scoped_key, shown, start_ms, take_site } from './host.js';
+import { call_part, host, refuse, scoped_key, shown, start_ms } from './host.js';
 import { test } from './replacements.js';
 import { apply_request, is_plain_update, kind_in, kinds, limit_of, parsed_route, serial_suffix } from './stripe_objects.js';
 
@@ -68,9 +68,8 @@ function failure_response(failure, limit_error) {
 }
 
 /** @type {import('./network.js').Service} */
-export async function stripe_response({ method, url, headers, body, site: own_site }) {
+export async function stripe_response({ method, url, headers, body, site }) {
   const route = `${method} ${url.pathname.replace(serial_suffix, '')}`;
-  const site = own_site ?? take_site('stripe', route);
   const { collection, id, action, status } = parsed_route(`${method} ${url.pathname}`);
   const { responses = {} } = test.options;
   const stated = responses[route];

@@ -1,10 +1,13 @@
-// Bundles a project's routes with their imports and with the folder "runtime", which stands in for
-// Node.js, the frameworks and the services.
+// Bundles a project's routes with their imports and with the folder "process", which stands between
+// them and the machine, and stands in for the frameworks and the services.
 
+import { SourceMap } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
+import { with_call_sites } from './call_sites.mjs';
 import { is_for_deno, map_deno_imports } from './deno_imports.mjs';
 import { files_read, folders_above, InputError, is_file, read_source, relative_path, throw_build_error } from './input.mjs';
-import { from_runtime, generated, is_library, provide_platform, replace_modules, replace_prisma, runtime } from './modules.mjs';
+import { generated, is_library, provide_platform, replace_modules, runtime } from './modules.mjs';
+import { provide_prisma } from './prisma_modules.mjs';
 import { database_of } from '../process/databases.js';
 
 /**
@@ -16,23 +19,23 @@ import { database_of } from '../process/databases.js';
  * @property {string[]} replaced  the modules that the test file replaces
  * @property {RegExp} [skipped]  packages that need not be installed, because the bundle will not run
  */
+/** @typedef {{ name: string, source: string, chains: import('./call_sites.mjs').Chain[] }} OwnFile */
 /**
  * @typedef {object} Bundle
- * @property {string} code  its first line is free for the runtime's data
- * @property {any} map
- * @property {string[]} own_files  those of the project itself
+ * @property {string} code  the body of a function, which process/runner.mjs calls
+ * @property {OwnFile[]} own_files  those of the project itself, in the order of their names
+ * @property {Record<number, string>} own_lines  the file and line of each line that comes from them
  * @property {Map<string, Set<string>>} packages  the files that import each skipped package
- * @property {Set<string>} clients  some of "prisma", "supabase", "redis" and "stripe"
+ * @property {Set<string>} clients  some of "prisma", "supabase", "sql", "redis" and "stripe"
  * @property {string[]} databases  the unsupported database clients that the project's own files import
  * @property {string[]} assumptions
  * @property {[number, string][]} package_lines  the line at which each package's code begins, or other code with no name
- * @property {string} largest  the package or file that contributes the most
  */
 
 /** @param {string} path */
 const package_of = (path) => /^.*node_modules\/((@[^/]+\/)?[^/]+)/.exec(path)?.[1];
 
-const client_packages = { supabase: /^@supabase\/(supabase|postgrest)-js$/, redis: /^(ioredis|@redis\/client|@upstash\/redis)$/, stripe: /^stripe$/ };
+const client_packages = { supabase: /^@supabase\/(supabase|postgrest)-js$/, sql: /^(pg|postgres|@neondatabase\/serverless)$/, redis: /^(ioredis|@redis\/client|@upstash\/redis)$/, stripe: /^stripe$/ };
 
 /**
  * Outside the design's own interpreter, the parts of a test file are only placeholders.
@@ -49,12 +52,12 @@ export const test_file_plugin = (api) => ({
   },
 });
 
-/** @type {(route: string, root: string) => string} An element of the list that runtime/handlers.js reads. */
+/** @type {(route: string, root: string) => string} An element of the list that process/handlers.js reads. */
 function route_entry(route, root) {
   const members = [`load: () => import(${JSON.stringify(route)})`];
   const manifest = join(root, 'package.json');
   if (/[/\\]route\.\w+$/.test(route) && /[/\\]app[/\\]/.test(route)) return `{ ${members} }`;
-  members.push(`node: () => ${from_runtime('node_handlers.js')}`);
+  members.push('may_be_for_node: true');
   const may_use_express = /["']express["']/.test(read_source(route) + (is_file(manifest) ? read_source(manifest) : ''));
   if (may_use_express && !is_for_deno(route) && !/[/\\]pages[/\\]api[/\\]/.test(route)) members.push(`express: () => require(${JSON.stringify(`netsplit:express:${route}`)})`);
   return `{ ${members} }`;
@@ -66,15 +69,50 @@ function provide_project(build, { root, routes, test_file }) {
     const [name, route] = path.slice('netsplit:'.length).split(/:(.*)/);
     if (name === 'test' && test_file) return { path: test_file };
     if (name === 'routes') return { ...generated(`export const routes = [${routes.map((one) => route_entry(one, root))}];`), path: 'routes' };
-    if (name !== 'express') return generated('module.exports = netsplitData;');
+    if (name !== 'express') return generated('module.exports = netsplitRunner.data;');
     const found = await build.resolve('express', { kind, resolveDir: dirname(route) });
     return found.errors.length === 0 ? found : generated('module.exports = undefined;');
   });
-  build.onLoad({ filter: /./, namespace: 'file' }, (/** @type {any} */ { path }) => void (is_library(path) || files_read.add(path)));
 }
 
-/** @type {(tools: import('./tools.mjs').Tools, project: Project) => Promise<Bundle>} */
-export async function bundle_project(tools, project) {
+/** @type {(build: any, tools: import('./tools.mjs').Tools, project: Project, files: OwnFile[]) => void} */
+function load_own_files(build, tools, { root, test_file }, files) {
+  build.onLoad({ filter: /./, namespace: 'file' }, (/** @type {any} */ { path }) => {
+    if (is_library(path)) return undefined;
+    files_read.add(path);
+    if (path === test_file || !/\.[cm]?[jt]sx?$/.test(path)) return undefined;
+    const [name, source] = [relative_path(root, path), read_source(path)];
+    const { code, chains } = with_call_sites(tools, name, source);
+    files.push({ name, source, chains });
+    return { contents: code, loader: 'default' };
+  });
+}
+
+/** @type {(lines: string[], map: any, files: OwnFile[]) => Bundle['own_lines']} */
+function own_lines_of(lines, map, files) {
+  const source_map = new SourceMap(map);
+  const names = new Set(files.map(({ name }) => name));
+  /** @type {Bundle['own_lines']} */
+  const own_lines = {};
+  let is_own = false;
+  for (const [index, line] of lines.entries()) {
+    // esbuild begins each module with a comment that names its file.
+    if (line.startsWith('// ')) is_own = names.has(line.slice(3));
+    const entry = is_own && /** @type {any} */ (source_map.findEntry(index, line.length));
+    if (entry.generatedLine !== index) continue;
+    const name = entry.originalSource.replace(/(%[0-9A-F]{2})+/g, decodeURIComponent); // it is a URL
+    if (names.has(name)) own_lines[index + 1] = `${name}:${entry.originalLine + 1}`;
+  }
+  return own_lines;
+}
+
+/** @type {(failure: any) => string[]} A package may require others that only some projects install. */
+const optional_packages = ({ errors = [] }) =>
+  errors.flatMap((/** @type {any} */ { text, location }) =>
+    (location?.file.includes('node_modules/') && /\b(require|import)\(/.test(location.lineText) && /^Could not resolve "(.*)"$/.exec(text)?.[1]) || []);
+
+/** @type {(tools: import('./tools.mjs').Tools, project: Project, absent?: string[]) => Promise<Bundle>} */
+export async function bundle_project(tools, project, absent = []) {
   const { root, routes, test_file, replaced } = project;
   /** @type {Set<string>} */
   const used = new Set();
@@ -85,23 +123,31 @@ export async function bundle_project(tools, project) {
   const clients = new Set();
   /** @type {string[]} */
   const assumptions = [];
+  /** @type {OwnFile[]} */
+  const own_files = [];
   const setup = (/** @type {any} */ build) => {
     provide_project(build, project);
     if (replaced.length > 0) replace_modules(build, project, used, assumptions);
     if (routes.some(is_for_deno)) map_deno_imports(build, routes[0]);
     if (project.skipped) build.onResolve({ filter: project.skipped }, (/** @type {any} */ { path }) => ({ path, external: true }));
-    replace_prisma(build, project, clients);
-    provide_platform(build, tools);
+    provide_prisma(build, tools, project.prisma_schema, clients);
+    provide_platform(build, tools, absent);
+    load_own_files(build, tools, project, own_files);
   };
-  // Only this format allows a module to await at its top level. The function around it is a script again.
-  const { outputFiles: [map, code], metafile } = await tools.esbuild.build({
-    stdin: { contents: 'import * as process from "./process.js"; globalThis.netsplitProcess = process;', resolveDir: runtime },
+  // Only this format allows a module to await at its top level.
+  const built = await tools.esbuild.build({
+    stdin: { contents: 'import * as process from "./process.js"; netsplitExport(process);', resolveDir: runtime },
     absWorkingDir: root, outfile: 'process.js', bundle: true, write: false, metafile: true, logLevel: 'silent',
-    format: 'esm', target: 'es2022', jsx: 'automatic', legalComments: 'none', banner: { js: '(() => { "use strict";' }, footer: { js: '})();' },
+    format: 'esm', target: 'es2022', jsx: 'automatic', legalComments: 'none', banner: { js: '"use strict"; let netsplitEntry; const netsplitExport = (entry) => netsplitEntry = entry;' }, footer: { js: 'return netsplitEntry;' },
     platform: 'neutral', mainFields: ['main', 'module'], conditions: ['node'], sourcemap: 'external', sourcesContent: false,
     define: { 'import.meta': '{ "url": "file:///index.js", "dirname": "/", "main": true }' }, loader: { '.css': 'empty', '.node': 'empty' },
     plugins: [test_file_plugin({ contents: 'export * from "./replacements.js";', resolveDir: runtime }), { name: 'project', setup }],
-  }).catch((/** @type {unknown} */ failure) => throw_build_error(failure, root));
+  }).catch((/** @type {unknown} */ failure) => failure);
+  if (built instanceof Error) {
+    const optional = optional_packages(built).filter((name) => !absent.includes(name));
+    return optional.length > 0 ? bundle_project(tools, project, [...absent, ...optional]) : throw_build_error(built, root);
+  }
+  const { outputFiles: [map, code], metafile } = built;
   const unused = replaced.find((name) => !used.has(name));
   if (unused !== undefined)
     throw new InputError(`${relative_path('', test_file ?? '')}: replace lists "${unused}", which the handler does not import`);
@@ -113,25 +159,18 @@ export async function bundle_project(tools, project) {
     for (const { path } of imports.filter((/** @type {any} */ one) => one.external))
       packages.set(path, (packages.get(path) ?? new Set()).add(resolve(root, name)));
   }
-  const package_lines = code.text.split('\n').flatMap((/** @type {string} */ line, /** @type {number} */ i) =>
+  /** @type {string[]} */
+  const lines = code.text.split('\n');
+  /** @type {any[]} */
+  const package_lines = lines.flatMap((line, i) =>
     line.startsWith('// ') ? [[i + 1, package_of(line) ?? '']] : []).filter((/** @type {any[]} */ [, name], /** @type {number} */ i, /** @type {any[]} */ all) => name !== all[i - 1]?.[1]);
-  const sizes = new Map();
-  for (const [name, { bytes }] of inputs) {
-    const owner = package_of(name) ?? name;
-    sizes.set(owner, (sizes.get(owner) ?? 0) + bytes);
-    for (const [client, pattern] of Object.entries(client_packages)) if (pattern.test(owner)) clients.add(client);
+  for (const [name] of inputs) {
+    for (const [client, pattern] of Object.entries(client_packages)) if (pattern.test(package_of(name) ?? '')) clients.add(client);
   }
   return {
-    code: without_paths(code.text), map: JSON.parse(map.text), own_files: own.map(([name]) => resolve(root, name)), packages, clients, package_lines,
+    code: code.text, own_files: own_files.sort((a, b) => (a.name < b.name ? -1 : 1)), packages, clients, package_lines,
+    own_lines: own_lines_of(lines, JSON.parse(map.text), own_files),
     databases: own.flatMap(([, { imports }]) => imports.map((/** @type {any} */ one) => one.original ?? one.path)).filter(database_of),
-    assumptions: assumptions.sort(),
-    largest: [...sizes].sort((a, b) => b[1] - a[1])[0][0],
+    assumptions: [...new Set(assumptions)].sort(),
   };
 }
-
-/**
- * esbuild names each module by its path, which would make the bundle depend on the temporary folder.
- * @param {string} code
- */
-const without_paths = (code) => code.replace(/^\/\/ .*$/gm, (line) => /process\/|node_modules|netsplit-|generated:/.test(line) ? '' : line)
-  .replace(/(= __(?:commonJS|esm)\(\{\n\s*)(async )?(["']).*\3(?=\((exports\w*(, module\w*)?)?\) \{$)/gm, '$1$2"module"');

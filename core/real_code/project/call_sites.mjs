@@ -1,72 +1,107 @@
-// Connects the bundle with the project's own files, so that findings name the user's calls and lines.
+// Makes each call in the project's own files report itself to process/sites.js, so that a finding
+// can name the user's call and line for whatever a client sends later. All lines keep their numbers.
 
-import { SourceMap } from 'node:module';
-import { resolve } from 'node:path';
-import { read_source, relative_path } from './input.mjs';
-
+/** @typedef {{ type: string, start: number, end: number, [member: string]: any }} Node  of Babel */
 /**
- * A call in the bundle: its column there, the offset of its parenthesis in the script, its file and
- * line, and its callee as the user wrote it.
- * @typedef {[number, number, string, string]} Site
+ * @typedef {object} Chain  such as db.from("a").select()
+ * @property {number} offset  of the parenthesis of its main call, in the file's bytes
+ * @property {string} callee  of that call, as the user wrote it
+ * @property {boolean} is_awaited
  */
 
-const line_length_max = 2000;  // a longer line is data
-
-/** @type {(bundle: import('./bundle.mjs').Bundle, script: string, root: string) => { text: string, files: Map<string, any> }} */
-function with_sources({ own_files }, script, root) {
-  const files = new Map();
-  let text = script;
-  for (const path of [...own_files].sort()) {
-    const name = relative_path(root, path);
-    text += `\n//# file: ${name}\n`;
-    const lines = read_source(path).split('\n');
-    let offset = Buffer.byteLength(text);
-    const offsets = lines.map((line) => (offset += Buffer.byteLength(line) + 1) - Buffer.byteLength(line) - 1);
-    files.set(path, { name, lines, offsets });
-    text += lines.join('\n');
+/** @type {(tools: import('./tools.mjs').Tools, path: string, source: string) => Node | undefined} */
+export function syntax_tree(tools, path, source) {
+  const plugins = /\.[cm]?ts$/.test(path) ? ['typescript'] : ['jsx', ...(path.endsWith('.tsx') ? ['typescript'] : [])];
+  const options = { sourceType: 'unambiguous', errorRecovery: true, tokens: true, plugins: [...plugins, 'decorators-legacy'] };
+  try {
+    return tools.require('@babel/parser').parse(source, options);
+  } catch {
+    return undefined; // esbuild reports the error
   }
-  return { text, files };
+}
+
+/** @type {(node: Node, visit: (node: Node, parent: Node) => void) => void} Visits parents first. */
+export function walk(node, visit) {
+  for (const [name, member] of Object.entries(node)) {
+    if (/^(tokens|loc|extra|\w*[cC]omments)$/.test(name)) continue;
+    for (const child of [member].flat().filter((one) => one?.type)) {
+      visit(child, node);
+      walk(child, visit);
+    }
+  }
+}
+
+/** @param {Node} node */
+const is_call = ({ type, callee }) =>
+  type === 'TaggedTemplateExpression' ||
+  (type.endsWith('CallExpression') && !['Super', 'Import'].includes(callee.type) && !['require', 'eval'].includes(callee.name));
+
+/** @type {(node: Node) => Node | undefined} The previous link of a chain. */
+function link_before(node) {
+  if (node.type.endsWith('MemberExpression')) return node.object;
+  if (node.type === 'TSNonNullExpression') return node.expression;
+  return is_call(node) ? (node.callee ?? node.tag) : undefined;
+}
+
+/** @type {(node: Node | undefined) => string} */
+function callee_text(node) {
+  if (!node) return '';
+  const before = callee_text(link_before(node));
+  if (is_call(node)) return `${before}()`;
+  if (node.property) return [before, node.property.name].filter(Boolean).join('.');
+  return node.type === 'ThisExpression' ? 'this' : (node.name ?? before);
 }
 
 /**
- * @param {import('./bundle.mjs').Bundle} bundle
- * @param {string} script  to which the project's files are appended
- * @param {string} root
- * @param {import('./prisma_schema.mjs').Schema | null} schema
- * @returns {{ text: string, table: Record<number, Site[]>, database_calls: number[], own_code: string }}
- *   `table` has the sites on each line of the bundle, and `own_code` those lines
+ * @param {import('./tools.mjs').Tools} tools
+ * @param {string} name  of the file, as findings show it
+ * @param {string} source
+ * @returns {{ code: string, chains: Chain[] }}
  */
-export function call_sites(bundle, script, root, schema) {
-  const { text, files } = with_sources(bundle, script, root);
-  const map = new SourceMap(bundle.map);
-  const models = Object.keys(bundle.clients.has('prisma') && schema?.models || {}).map((name) => name.toLowerCase());
-  /** @type {Record<number, Site[]>} */
-  const table = {};
-  const database_calls = new Set();
-  const own_lines = [];
-  /** @type {Map<string, any>} */
-  const by_source = new Map(bundle.map.sources.map((/** @type {string} */ name) => [name, files.get(resolve(root, name.replace(/(%[0-9A-F]{2})+/g, decodeURIComponent)))]));  // each name is a URL
-  for (const [index, code] of bundle.code.split('\n').entries()) {
-    const last = /** @type {any} */ (map.findEntry(index, code.length));
-    if (last.generatedLine !== index || !by_source.get(last.originalSource) || /^\s*(\w+ = )?(__toESM\()?(init|require)_\w+\(\)/.test(code)) continue;
-    own_lines.push(code);
-    const calls = code.length > line_length_max ? [] : [...code.matchAll(/(?<![\w$])([\w$]+\??\.)*([\w$]+)\(/g)];
-    table[index + 1] = (calls.length > 0 ? calls : [null]).flatMap((call) => {
-      const open = call ? call.index + call[0].length - 1 : code.length;
-      const { originalSource, originalLine, originalColumn } = /** @type {any} */ (map.findEntry(index, open - (call?.[2].length ?? 0)));
-      const file = by_source.get(originalSource);
-      const line = file?.lines[originalLine];
-      if (line === undefined) return [];
-      const column = Math.max(line.indexOf('(', originalColumn), originalColumn);
-      const offset = file.offsets[originalLine] + Buffer.byteLength(line.slice(0, column));
-      const written = /([\w$]+(\(\))?\??\.)*[\w$]+$/.exec(line.slice(Math.max(column - 100, 0), column))?.[0] ?? '';
-      const callee = written.includes('.') || !call ? written : call[0].slice(0, -1);
-      const [model, method] = callee.split('.').slice(-2);
-      const is_prisma = models.includes(model?.toLowerCase()) && /^(find|create|update|upsert|delete|count|aggregate)/.test(method ?? '');
-      const is_supabase = bundle.clients.has('supabase') && /(?<!Buffer|Array|storage)\.(from|rpc)$/.test(callee) && code[open + 1] === '"';
-      if (is_prisma || is_supabase) database_calls.add(offset);
-      return [/** @type {Site} */ ([open + 1, offset, `${file.name}:${originalLine + 1}`, callee])];
+export function with_call_sites(tools, name, source) {
+  const tree = syntax_tree(tools, name, source);
+  /** @type {[position: number, text: string][]} */
+  const insertions = [];
+  /** @type {Chain[]} */
+  const chains = [];
+  const visited = new Set();
+  /** @type {Map<number, Node>} */
+  const token_after = new Map(tree?.tokens.map((/** @type {Node} */ one, /** @type {number} */ i) => [one.end, tree.tokens[i + 1]]));
+  const line_offsets = [0];
+  for (const line of source.split('\n')) line_offsets.push(line_offsets[line_offsets.length - 1] + Buffer.byteLength(line) + 1);
+
+  /** @type {(end: Node, parent: Node) => void} */
+  function mark_chain(end, parent) {
+    /** @type {Node[]} */
+    const calls = [];
+    for (let /** @type {Node | undefined} */ link = end; link; link = link_before(link)) {
+      visited.add(link);
+      if (is_call(link)) calls.unshift(link);
+    }
+    if (calls.length === 0) return;
+    const main = calls.find((call) => call.arguments?.length !== 0) ?? calls[calls.length - 1];
+    const callee = /** @type {Node} */ (link_before(main));
+    const { start, loc } = /** @type {Node} */ (token_after.get(callee.end));
+    const offset = line_offsets[loc.start.line - 1] + Buffer.byteLength(source.slice(start - loc.start.column, start));
+    chains.push({ offset, callee: callee_text(callee), is_awaited: parent.type === 'AwaitExpression' });
+    const mark = JSON.stringify([name, loc.start.line, offset, callee_text(callee)]);
+    // The last argument runs just before the call, and adds nothing to the list.
+    for (const call of calls.filter((one) => one.arguments)) {
+      const has_comma = call.arguments.length === 0 || call.extra?.trailingComma;
+      insertions.push([call.end - 1, `${has_comma ? '' : ','} ...netsplitEnter(${mark})`]);
+    }
+    const is_value = is_call(end) && parent.type !== 'NewExpression' && parent.type !== 'Decorator';
+    if (is_value) insertions.push([end.start, ` netsplitLeave(${mark}, `], [end.end, ')']);
+  }
+
+  if (tree) {
+    walk(tree, (node, parent) => {
+      if (node.type === 'CatchClause' && node.param?.name) insertions.push([node.body.start + 1, `netsplitCaught(${node.param.name});`]);
+      else if (!visited.has(node)) mark_chain(node, parent);
     });
   }
-  return { text, table, database_calls: [...database_calls].sort((a, b) => a - b), own_code: own_lines.join('\n') };
+  // At one position, an inner chain must end before an outer call gets its last argument.
+  insertions.sort((a, b) => a[0] - b[0] || Number(b[1] === ')') - Number(a[1] === ')'));
+  const pieces = insertions.map(([position, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, position) + text);
+  return { code: pieces.join('') + source.slice(insertions.at(-1)?.[0] ?? 0), chains };
 }

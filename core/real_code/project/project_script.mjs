@@ -1,21 +1,23 @@
-// Appends a project to its test file, in the layout of core/run/script_bundle.h.
+// Starts a project's process and servers, and appends the project to its test file, in the layout of
+// core/run/script_bundle.h.
 
 import { dirname, resolve } from 'node:path';
-import { bundle_project } from './bundle.mjs';
-import { call_sites } from './call_sites.mjs';
-import { is_for_deno } from './deno_imports.mjs';
-import { event_order } from '../test_file/event_order.mjs';
-import { database_options } from '../test_file/initial_rows.mjs';
-import { InputError, project_root, relative_path } from './input.mjs';
-import { read_prisma_schema } from './prisma_schema.mjs';
 import { masked_script, secrets_in } from '../process/secrets.js';
+import { hash_of } from '../servers/contents.mjs';
+import { start_postgres } from '../servers/postgres_server.mjs';
+import { event_order } from '../test_file/event_order.mjs';
 import { stripe_history } from '../test_file/stripe_model.mjs';
-import { supabase_schema } from './supabase_schema.mjs';
-import { check_options, options_in, targets_of } from '../test_file/test_options.mjs';
+import { check_options, clock_offset_ms, options_in, targets_of } from '../test_file/test_options.mjs';
+import { bundle_project } from './bundle.mjs';
+import { is_for_deno } from './deno_imports.mjs';
+import { files_read, InputError, is_file, project_root, read_source, relative_path } from './input.mjs';
+import { prisma_assets } from './prisma_modules.mjs';
+import { read_prisma_schema } from './prisma_schema.mjs';
+import { ProjectHost } from './project_host.mjs';
 
+/** @typedef {import('./bundle.mjs').Bundle} Bundle */
+/** @typedef {import('./prisma_schema.mjs').Schema} PrismaSchema */
 /** @typedef {import('./tools.mjs').Tools} Tools */
-
-const bundle_bytes_max = 8 << 20;
 
 /**
  * An error in the options names the test file.
@@ -23,9 +25,9 @@ const bundle_bytes_max = 8 << 20;
  * @param {string} file
  * @param {() => T} read
  */
-function in_file(file, read) {
+async function in_file(file, read) {
   try {
-    return read();
+    return await read();
   } catch (error) {
     throw error instanceof InputError ? new InputError(`${file}: ${error.message}`) : error;
   }
@@ -38,53 +40,102 @@ const with_title = (design, title) => /\bexport const title\b/.test(design) ? de
 /** @param {unknown} value */
 const json_line = (value) => JSON.stringify(value).replace(/[\p{Cc}\u2028\u2029]/gu, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** @type {(tools: Tools, file: string, design: string) => Promise<string>} */
-export async function project_script(tools, file, design) {
-  const options = await options_in(tools, file);
-  const { routes, targets } = in_file(file, () => (check_options(options), targets_of(options, file)));
-  const root = project_root(routes[0]);
-  const schema_path = options.schema && resolve(dirname(file), options.schema);
-  const prisma_schema = read_prisma_schema(tools, root, schema_path);
-  const is_from_stripe = options.events?.[0].body === undefined && !options.requests;
-  const stripe = in_file(file, () => stripe_history(is_from_stripe ? options.events : [], options.objects));
-  const replaced = Object.keys(options.replace ?? {});
-  const bundle = await bundle_project(tools, { root, routes, prisma_schema, test_file: resolve(file), replaced });
-  const { clients } = bundle;
-  if (bundle.code.length > bundle_bytes_max) {
-    throw new InputError(`${file}: the handler and its imports have ${bundle.code.length >> 20} MiB, but the limit is ` +
-      `${bundle_bytes_max >> 20} MiB: list the largest module under replace, which is ${bundle.largest}`);
+/** @type {(script: string, bundle: Bundle) => { text: string, file_offsets: Record<string, number> }} */
+function with_sources(script, { own_files }) {
+  /** @type {Record<string, number>} */
+  const file_offsets = {};
+  let text = `${script}\n//# sources:`;
+  for (const { name, source } of own_files) {
+    text += `\n//# file: ${name}\n`;
+    file_offsets[name] = Buffer.byteLength(text);
+    text += source;
   }
-  if (clients.has('prisma') && prisma_schema?.provider !== 'postgresql' && !options.assumePostgres) {
-    throw new InputError(`${file}: the schema is for ${prisma_schema?.provider}, but Netsplit simulates only PostgreSQL: ` +
+  return { text, file_offsets };
+}
+
+/** @type {(callee: string, bundle: Bundle, prisma: PrismaSchema | null) => boolean} */
+function is_query(callee, { clients }, prisma) {
+  const [method, owner] = callee.split('.').reverse();
+  if (prisma?.models.some(({ client_name }) => client_name === owner))
+    return /^(find|create|update|upsert|delete|count|aggregate|groupBy)/.test(method);
+  if (/^(from|rpc)$/.test(method)) return clients.has('supabase') && !/^(Buffer|Array|storage)$/.test(owner);
+  return clients.has('sql') && /^(query|sql)$/.test(method);
+}
+
+/** @type {(tools: Tools, file: string, design: string) => Promise<{ script: string, host: ProjectHost }>} */
+export async function open_project(tools, file, design) {
+  if (process.platform === 'win32')
+    throw new InputError(`${file}: tests of real code need Linux or macOS; on Windows, run Netsplit in WSL`);
+  // The server takes longer to start than the bundle to build, and most handlers need it.
+  const starting = start_postgres(tools);
+  starting.catch(() => {});
+  const options = await options_in(tools, file);
+  const { routes, targets } = await in_file(file, () => (check_options(options), targets_of(options, file)));
+  const root = project_root(routes[0]);
+  const path = options.schema && resolve(dirname(file), options.schema);
+  const found_schema = read_prisma_schema(tools, root, path, options.assumePostgres);
+  const is_from_stripe = options.events?.[0].body === undefined && !options.requests;
+  const stripe = await in_file(file, () => stripe_history(is_from_stripe ? options.events : [], options.objects));
+  const replaced = Object.keys(options.replace ?? {});
+  const bundle = await bundle_project(tools, { root, routes, prisma_schema: found_schema, test_file: resolve(file), replaced });
+  const { clients } = bundle;
+  const prisma_schema = clients.has('prisma') ? found_schema : null;
+  if (prisma_schema && prisma_schema.provider !== 'postgresql' && !options.assumePostgres) {
+    throw new InputError(`${file}: the schema is for ${prisma_schema.provider}, but Netsplit runs only PostgreSQL: ` +
       'to test the handler as if it used PostgreSQL, set assumePostgres: true');
   }
-  const schema = clients.has('prisma') ? prisma_schema : clients.has('supabase') ? await supabase_schema(tools, routes[0], schema_path, options) : null;
-  const { text, table, database_calls, own_code } = call_sites(bundle, `${with_title(design, relative_path(root, routes[0]))}\n//# sources:`, root, schema);
-  const reads_ttl = /\.p?ttl\(/i.test(own_code);
+  const { text, file_offsets } = with_sources(with_title(design, relative_path(root, routes[0])), bundle);
+  const secrets = secrets_in(text, options.env ?? {});
+  /** @type {<T>(value: T) => T} */
+  const masked = (value) => JSON.parse(masked_script(JSON.stringify(value), secrets));
+  const host = new ProjectHost(masked_script(bundle.code, secrets), prisma_schema ? prisma_assets(tools) : {});
+
+  const own_code = bundle.own_files.map(({ source }) => source).join('\n');
+  const uses_supabase = clients.has('supabase') || own_code.includes('/rest/v1');
+  const users = (options.requests ?? []).flatMap((/** @type {any} */ { user }) => user?.id ?? []);
+  const database = { route: routes[0], path, prisma_schema, uses_supabase, users, rows: masked(options.rows ?? {}) };
+  const uses_postgres = uses_supabase || clients.has('prisma') || clients.has('sql');
+  if (!uses_postgres) starting.then((server) => server.stop(), () => {});
+  const [postgres, redis] = await in_file(file, () => Promise.all([
+    uses_postgres ? starting.then((server) => host.add_postgres(tools, server, database)) : null,
+    clients.has('redis') ? host.add_redis(masked(options.redis ?? {})) : null,
+  ]));
+  host.configure({
+    ...masked({ targets, stripe }),
+    file_offsets,
+    own_lines: bundle.own_lines,
+    package_lines: bundle.package_lines,
+    clock_offset_ms: clock_offset_ms(options),
+    catalog: postgres?.catalog,
+    postgres_version: postgres?.version,
+    postgres_settings: options.isolation ? { default_transaction_isolation: options.isolation.replace('snapshot', 'repeatable read') } : {},
+    uses_redis: redis !== null,
+    uses_deno: routes.some(is_for_deno),
+  });
+
   const order = event_order(options.events ?? [], stripe.events, /\bcreated\b/.test(own_code));
   const has_stripe = is_from_stripe || clients.has('stripe') || own_code.includes('api.stripe.com');
   const has_hosts = Object.keys(options.responses ?? {}).some((route) => route.includes('://'));
-  const secrets = secrets_in(text, options.env ?? {});
   const project = {
     targets: targets.map(({ callee, label, repeats }, i) => ({ callee, label, repeats, created: stripe.events[i]?.created, ...order[i] })),
     is_from_stripe,
     stripe: has_stripe ? stripe.summaries : null,
-    database: schema && in_file(file, () => database_options(schema, options.rows ?? {})),
-    redis: clients.has('redis') ? { entries: options.redis ?? {}, readsTtl: reads_ttl } : null,
+    postgres: postgres?.initial,
+    real_redis: redis,
     has_services: replaced.length > 0 || has_hosts,
     has_http_calls: has_stripe || has_hosts,
-    store: [...['prisma', 'supabase', 'redis'].filter((name) => clients.has(name)), 'process'][0],
+    store: [...['prisma', 'supabase', 'sql', 'redis'].filter((name) => clients.has(name)), 'process'][0],
     // Prisma changes such a column with every write, even with one that changes nothing else.
-    updateTimes: Object.values(schema?.models ?? {}).flatMap(({ name, fields }) =>
-      Object.keys(fields).filter((column) => fields[column].is_updated_at).map((column) => `${name}.${column}`)),
-    assumptions: bundle.assumptions,
+    updateTimes: (prisma_schema?.models ?? []).flatMap((model) =>
+      model.fields.filter((field) => field.is_updated_at).map((field) => `${model.name}.${field.name}`)),
+    assumptions: [...bundle.assumptions, ...(postgres?.assumptions ?? [])],
     has_masks: secrets.length > 0,
-    calls: database_calls,
+    reads_clock: /\bnew Date\(\)|\bDate\.now\(/.test(own_code),
+    calls: bundle.own_files.flatMap(({ name, chains }) =>
+      chains.filter(({ callee, is_awaited }) => is_awaited && is_query(callee, bundle, prisma_schema)).map(({ offset }) => file_offsets[name] + offset),
+    ).sort((a, b) => a - b),
   };
-  const data = {
-    targets, stripe, reads_ttl, models: schema?.models, enums: schema?.enums, has_database: schema !== null,
-    uses_redis: clients.has('redis'), uses_supabase: clients.has('supabase'), uses_deno: routes.some(is_for_deno),
-  };
-  const code = `const netsplitData = JSON.parse(${json_line(JSON.stringify(data))}); ${bundle.code}\nObject.assign(globalThis, ${JSON.stringify({ netsplitSites: table, netsplitPackages: bundle.package_lines })});\nnetsplitProcess;`;
-  return masked_script(`${text}\n//# project: ${json_line(project)}\n//# process: ${json_line(code)}\n`, secrets);
+  // The command line memoises answers under this id, so it covers all that they depend on.
+  const id = hash_of([bundle.code, options, [...files_read].filter(is_file).sort().map(read_source)]);
+  return { host, script: masked_script(`${text}\n//# project: ${json_line(project)}\n//# answers: ${id}\n`, secrets) };
 }

@@ -56,20 +56,35 @@ CREATE FUNCTION pg_catalog.gen_random_uuid() RETURNS uuid
 -- The search lets other requests run between any two statements anyway.
 CREATE FUNCTION pg_catalog.pg_sleep(float8) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
 
--- Waits until the search lets this session continue; see PostgresSession.resume().
+-- A pause passes two gates, which are advisory locks. The administrator keeps one of them closed at
+-- all times, so resume() lets a session pass exactly one pause.
+CREATE FUNCTION netsplit.gate(number int) RETURNS int IMMUTABLE RETURN 1314084944 + number;
+
 CREATE FUNCTION netsplit.pause(reason text DEFAULT 'pause') RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
   IF current_setting('netsplit.pauses', true) IN ('functions', 'all') THEN
     RAISE INFO '%', reason USING ERRCODE = 'NS000';
-    PERFORM pg_advisory_lock(1314084945, pg_backend_pid());
-    PERFORM pg_advisory_unlock(1314084945, pg_backend_pid());
+    FOR number IN 1..2 LOOP
+      PERFORM pg_advisory_lock(netsplit.gate(number), pg_backend_pid());
+      PERFORM pg_advisory_unlock(netsplit.gate(number), pg_backend_pid());
+    END LOOP;
   END IF;
   RETURN true;
+END $$;
+
+CREATE FUNCTION netsplit.resume(pid int) RETURNS void LANGUAGE plpgsql SET lock_timeout = 0 AS $$
+BEGIN
+  PERFORM pg_advisory_lock(netsplit.gate(2), pid);
+  WHILE pg_blocking_pids(pid) = '{}' LOOP PERFORM real_sleep(0.0001); END LOOP;
+  PERFORM pg_advisory_unlock(netsplit.gate(1), pid);
+  PERFORM pg_advisory_lock(netsplit.gate(1), pid);
+  PERFORM pg_advisory_unlock(netsplit.gate(2), pid);
 END $$;
 
 -- A statement outside a transaction block pauses once between its writes and its commit.
 CREATE FUNCTION netsplit.before_commit() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
+  RAISE INFO 'row %', TG_RELID USING ERRCODE = 'NS000';
   IF current_setting('netsplit.pauses', true) = 'all' THEN
     PERFORM netsplit.pause('commit'), set_config('netsplit.pauses', 'functions', true);
   END IF;
@@ -82,8 +97,8 @@ BEGIN
   RETURN NULL;
 END $$;
 
-CREATE FUNCTION netsplit.detect_deadlocks() RETURNS text SECURITY DEFINER
-  RETURN set_config('deadlock_timeout', '1ms', false);
+CREATE PROCEDURE netsplit.detect_deadlocks() SECURITY DEFINER LANGUAGE sql
+  AS $$ SET deadlock_timeout = '1ms' $$;
 
 CREATE ROLE postgres LOGIN CREATEROLE;
 ALTER DATABASE postgres OWNER TO postgres;

@@ -2,7 +2,7 @@
 // An object has the fields of API versions both before and after 2025-03-31, which moved some of them.
 
 import { check_keys, InputError } from '../project/input.mjs';
-import { start_ms } from '../process/host.js';
+import { start_ms } from '../process/start_time.js';
 
 /** @typedef {Record<string, any>} StripeObject */
 

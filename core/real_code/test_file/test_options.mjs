@@ -2,6 +2,7 @@
 
 import { dirname, resolve } from 'node:path';
 import { runInNewContext } from 'node:vm';
+import { start_ms } from '../process/start_time.js';
 import { test_file_plugin } from '../project/bundle.mjs';
 import { check_keys, InputError, is_file, project_root, read_source, relative_path, throw_build_error } from '../project/input.mjs';
 
@@ -21,9 +22,19 @@ const events_max = 12;
 const requests_max = 4;  // a reference run is made for each of their orders
 const target_options = ['route', 'export', 'method', 'path'];
 const common_options = [
-  ...target_options, 'env', 'rows', 'unique', 'procedures', 'redis', 'objects', 'responses', 'replace', 'setup', 'ignore', 'mayRepeat',
-  'failures', 'process', 'irregularities', 'schema', 'assumePostgres', 'plainFormats', 'isolation', 'faultModel', 'longestFault',
+  ...target_options, 'env', 'rows', 'redis', 'objects', 'responses', 'replace', 'setup', 'ignore', 'mayRepeat',
+  'failures', 'process', 'irregularities', 'schema', 'assumePostgres', 'startTime', 'isolation', 'faultModel', 'longestFault',
 ];
+
+const removed_options = {
+  strict: 'every difference fails',
+  procedures: 'the functions in your migrations run',
+  unique: 'the keys come from your migrations',
+  plainFormats: 'Intl is that of Node.js',
+};
+
+/** @param {Options} options */
+export const clock_offset_ms = ({ startTime }) => (startTime ? Date.parse(startTime) - start_ms : 0);
 
 /** @type {(condition: unknown, message: string) => void} */
 function require(condition, message) {
@@ -41,16 +52,21 @@ export async function options_in(tools, file) {
   const api = `const keep = (kind) => (given) => { globalThis.options = { ...given, kind }; return {}; };
     export const webhook = keep("webhook"), endpoint = keep("endpoint"), stub = () => () => {}, hmac = () => "", signedInUser = () => null;`;
   const { outputFiles } = await tools.esbuild.build({
-    entryPoints: [file], bundle: true, write: false, logLevel: 'silent', plugins: [test_file_plugin({ contents: api })],
+    entryPoints: [file], globalName: 'test', bundle: true, write: false, logLevel: 'silent', plugins: [test_file_plugin({ contents: api })],
   }).catch(throw_build_error);
-  /** @type {{ options?: Options }} */
+  /** @type {{ options?: Options, test?: { scenario?: object } }} */
   const globals = {};
   try {
     runInNewContext(outputFiles[0].text, globals, { timeout: 5000 });
+    // Node.js reports a rejected promise before it runs an immediate.
+    await new Promise((resolve, reject) => {
+      process.once('unhandledRejection', reject);
+      setImmediate(() => resolve(process.off('unhandledRejection', reject)));
+    });
   } catch (error) {
     throw new InputError(`${file}: ${error}`);
   }
-  if (!globals.options) throw new InputError(`${file}: expected export const scenario = webhook({ route, events }) or endpoint({ route, requests })`);
+  if (!globals.options || !globals.test?.scenario) throw new InputError(`${file}: expected export const scenario = webhook({ route, events }) or endpoint({ route, requests })`);
   return globals.options;
 }
 
@@ -77,16 +93,20 @@ function check_requests({ requests }) {
 
 /** @param {Options} options */
 export function check_options({ kind, ...options }) {
-  require(options.strict === undefined, 'the option strict no longer exists, because every difference fails: remove it');
+  for (const [name, reason] of Object.entries(removed_options))
+    require(options[name] === undefined, `the option ${name} no longer exists, because ${reason}: remove it`);
   check_keys(`${kind}()`, options, [kind === 'webhook' ? 'events' : 'requests', ...common_options]);
-  const { env = {}, ignore = [], mayRepeat = [], failures = [], unique = {}, redis = {}, responses = {}, irregularities = 1, process = 'fresh' } = options;
-  for (const name of ['env', 'rows', 'unique', 'procedures', 'redis', 'objects', 'responses', 'replace'])
+  const { env = {}, ignore = [], mayRepeat = [], failures = [], redis = {}, responses = {}, irregularities = 1, process = 'fresh' } = options;
+  for (const name of ['env', 'rows', 'redis', 'objects', 'responses', 'replace'])
     require(options[name] === undefined || is_record(options[name]), `${name} must be an object`);
   require(Object.values({ ...env, ...redis }).every((value) => typeof value === 'string'), 'each value in env and in redis must be a string');
   (kind === 'webhook' ? check_events : check_requests)(options);
   require([ignore, mayRepeat, failures].every((list) => Array.isArray(list) && list.every((name) => typeof name === 'string' && name !== '')),
     'ignore, mayRepeat and failures must be lists of strings that are not empty, as in ignore: ["AuditLog", "User.syncedAt"]');
-  require(Object.values(unique).every(Array.isArray), 'unique must list the keys of each table, such as { orders: ["number", ["user_id", "day"]] }');
+  require(options.startTime === undefined || (/Z$/.test(options.startTime) && clock_offset_ms(options) >= 0),
+    'startTime must be a time in UTC from 2026 onwards, such as "2026-01-01T12:00:00Z"');
+  require(/^(undefined|read committed|snapshot|repeatable read|serializable)$/.test(options.isolation),
+    'isolation must be "read committed", "repeatable read" or "serializable"');
   for (const route of Object.keys(responses))
     require(/^[A-Z]+ (\/v1\/|https?:\/\/)[^?]*$/.test(route), `responses has "${route}": expected a method and an address without a query, such as "POST https://api.example.com/orders"`);
   require(['fresh', 'long-lived'].includes(process), 'process must be "fresh" or "long-lived"');

@@ -6,6 +6,7 @@
 
 #include "core/script/interpreter/interpreter_machine.h"
 #include "core/script/interpreter/process.h"
+#include "core/script/interpreter/project_answers.h"
 
 namespace netsplit::script {
 namespace {
@@ -34,6 +35,13 @@ JSValue run_process(JSContext* context, JSValueConst, int, JSValueConst* given, 
   if (events.empty()) return throw_text(context, "each event of a process must be a string");
   const Result<std::string> commands = machine.process->respond(events);
   return commands ? machine.text_value(commands.value()) : throw_refusal(machine, commands.error());
+}
+
+JSValue ask_project(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  if (machine.answers == nullptr) return throw_text(context, "only a project can be asked");
+  const Result<std::string> answer = machine.answers->answer(machine.text(given[0]));
+  return answer ? machine.text_value(answer.value()) : throw_refusal(machine, answer.error());
 }
 
 // The engine notices that the run is missing, makes it, and evaluates the property again.
@@ -76,6 +84,7 @@ void add_host_functions(Machine& machine) {
   JS_SetPropertyStr(context, host, "project", machine.text_value(machine.project));
   JS_SetPropertyStr(context, host, "referenceRun", JS_NULL);
   machine.add_function(host, "runProcess", 1, run_process);
+  machine.add_function(host, "ask", 1, ask_project);
   machine.add_function(host, "refuse", 1, refuse_to_test);
   machine.add_function(host, "referenceOutcome", 1, reference_outcome);
   machine.add_function(host, "remembered", 2, remembered);

@@ -15,6 +15,7 @@
 #include "core/script/interpreter/foreign_code.h"
 #include "core/script/interpreter/modules.h"
 #include "core/script/interpreter/process.h"
+#include "core/script/interpreter/project_answers.h"
 
 namespace netsplit::script {
 namespace {
@@ -76,7 +77,9 @@ Machine::Machine(std::string_view source)
   has_node_semantics = netsplit::has_node_semantics(given.defaults);
   project = project_line(source, "project");
   if (!project.empty()) {
-    process = Process::of(project_line(source, "process"));
+    answers = ProjectAnswers::of(project_line(source, "answers"));
+    if (const std::string_view code = project_line(source, "process"); !code.empty())
+      process = Process::of(code);
     names_.keep_spelling();
   }
   if (has_node_semantics) values_.keep_everything();

@@ -33,6 +33,7 @@ namespace netsplit::script {
 class AsyncHandlers;
 class HandlerCalls;
 class Process;
+class ProjectAnswers;
 
 // The name that the script has in stack traces.
 inline constexpr const char* script_file_name = "protocol.js";
@@ -201,7 +202,8 @@ class Machine {
   Owned unstated;                // see DesignInfo
   std::string changed_defaults;  // see core/run/changed_defaults.h
   std::string project;           // JSON; see core/run/script_bundle.h
-  std::shared_ptr<Process> process;
+  std::shared_ptr<ProjectAnswers> answers;
+  std::shared_ptr<Process> process;  // only in a finding that 0.6.0 has saved
   std::unordered_map<std::string, std::string> remembered;  // by netsplitHost.remembered
   std::int64_t start_date_ms = 0;
   bool has_node_semantics = false;  // see core/base/node_semantics.h

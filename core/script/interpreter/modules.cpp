@@ -26,7 +26,7 @@ char* module_name(JSContext* context, const char* importer, const char* specifie
   const Machine& machine = Machine::of(context);
   if (name == "netsplit/parts")
     return js_strdup(context, (std::string(parts_folder) + "index.js").c_str());
-  if (name == "netsplit/app" && machine.process != nullptr)
+  if (name == "netsplit/app" && !machine.project.empty())
     return js_strdup(context, (std::string(parts_folder) + "app/index.js").c_str());
   if (!from.ends_with(script_file_name)) return js_strdup(context, import_path(from, name).c_str());
   if (name == entry_module) return js_strdup(context, script_file_name);

@@ -82,7 +82,7 @@
 
   /** @type {(role: any, before: object, after: object) => string[] | undefined} */
   const part_changes = (role, before, after) => "connect" in role && "publicState" in role
-    ? changes("", role.publicState(before), role.publicState(after)) : undefined;
+    ? changes("", role.publicState(before, after), role.publicState(after, before)) : undefined;
 
   // A signature may fail on a request that did not come from the part's handle.
   /** @type {(role: any, name: string, fields: Record<string, any>) => unknown[]} */
@@ -109,6 +109,8 @@
     const { "_#call": call = 0, "_#wait": ending, ...fields } = content;
     if (ending === endings.nothing) return [kinds.result, call, "", "", false];
     if (ending === endings.value) return [kinds.result, call, literal(fields.value), "", false];
+    if (ending === endings.record && "_payload" in fields)  // the hash of a real server's reply
+      return [kinds.result, call, fields._summary ?? literal(fields.value), "", false];
     if (ending === endings.record) return [kinds.result, call, literal(fields), "", false];
     if (ending === endings.failure)
       return [kinds.failure, call, `Failure(${literal(fields.code)})`, "", false];

@@ -1,8 +1,8 @@
-// Runs a project's bundle as ordinary JavaScript, in a QuickJS runtime of its own.
+// Replays a finding that Netsplit 0.6.0 has saved. Such a file contains the project as a bundle,
+// which runs as ordinary JavaScript in a QuickJS runtime of its own.
 //
-// The state of a process is the list of events that it has received, so it is plain data that a
-// node can save and a search can compare. The heap is only a cache: it is restored from a snapshot,
-// and the events are replayed. core/real_code/process/process.js is the other side of this interface.
+// The state of a process is the list of events that it has received. The heap is only a cache: it
+// is restored from a snapshot, and the events are replayed.
 #pragma once
 
 #include <quickjs.h>

@@ -13,6 +13,9 @@ import { shown } from "./part.js";
  * @property {string} [service]  that receives a call, if Netsplit does not know its objects
  * @property {number} [request]  that has made a call
  * @property {boolean} [is_optional]  the reference run may lack the record
+ * @property {boolean} [is_removed]  an initial row that the run has changed or deleted; an outcome
+ *   with such records does not list the other initial rows
+ * @property {boolean} [has_others]  the table of a removed row has such other rows
  */
 /** @typedef {Record<string, any> & { "#"?: Notes }} Fields */
 /** @typedef {Record<string, Fields[]>} Outcome */
@@ -286,10 +289,29 @@ const harm_of = ({ place, kind, column, record }, rules) => {
   return 1 + 4 * tier + weight;
 };
 
+/** @param {Fields} record */
+const is_removed = (record) => Boolean(record["#"]?.is_removed);
+
+// Each side gets the initial rows that only the other side has removed.
+/** @type {(outcome: Outcome, reference: Expected[]) => [Outcome, Expected[]]} */
+const with_initial_rows = (outcome, reference) => {
+  const completed = { ...outcome };
+  const expected = reference.filter(({ values }) => !is_removed(values));
+  for (const place of new Set([...Object.keys(outcome), ...reference.map((one) => one.place)])) {
+    const records = outcome[place] ?? [];
+    const removed = reference.filter((one) => one.place === place).map(({ values }) => values).filter(is_removed);
+    const [own, others] = without_common(records.filter(is_removed), removed)
+      .map((rows) => rows.map(({ "#": notes, ...row }) => notes?.has_others ? { ...row, "#": {} } : row));
+    completed[place] = [...records.filter((record) => !is_removed(record)), ...others];
+    expected.push(...own.map((values) => ({ place, values, patterns: [] })));
+  }
+  return [completed, expected];
+};
+
 // The most harmful difference comes first.
 /** @type {(outcome: Outcome, reference: Expected[], rules: Rules) => Difference[]} */
 export const differences = (outcome, reference, rules) => {
-  const comparison = new Comparison(outcome, reference, rules);
+  const comparison = new Comparison(...with_initial_rows(outcome, reference), rules);
   const { surplus, missing } = comparison.unpaired();
   const found = [
     ...missing.flatMap((expected) => comparison.differencesFrom(expected, surplus[expected.place])),

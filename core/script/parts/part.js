@@ -65,7 +65,7 @@ export class Part {
   static signatures = {};
 
   // An explanation shows how this changes. It leaves out names that begin with an underscore.
-  /** @type {(part: any) => Record<string, any>} */
+  /** @type {(part: any, compared?: any) => Record<string, any>} */
   static publicState(part) {
     const { disk, ...memory } = { disk: {}, ...part };
     return { ...disk, ...memory };

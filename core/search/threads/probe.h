@@ -31,6 +31,7 @@ enum class Remark : std::uint8_t {
   long_lived_process,
   assumption,  // about a table, where the project does not say
   reused_key,  // the text names the provider that has refused a request for that reason
+  no_proof,    // the text says why the searches may miss runs of a real server
 };
 
 struct Observation {

@@ -30,10 +30,9 @@ const is_ignored_key = (ignore, key) =>
 
 /** @type {(world: World, sender: any, ignore: string[]) => Run} */
 export const run_of = ({ parts }, sender, ignore) => {
-  /** @type {Outcome} */
-  const places = {};
   const { db, redis, stripe, services, users } = /** @type {Record<string, any>} */ ({ ...parts });
-  for (const table of db?.disk.tables.keys() ?? []) places[table] = db.storedRows(table);
+  /** @type {Outcome} */
+  const places = db?.records() ?? {};
   if (redis) places.redis = redis.records().filter((/** @type {any} */ { id }) => !is_ignored_key(ignore, id));
   const effects = [...stripe?.effects ?? [], ...services?.effects ?? []].filter(({ action }) => !is_listed(ignore, `${action}()`));
   for (const [position, { action, id, _notes }] of effects.entries()) {

@@ -11,18 +11,20 @@ import { is_success } from "./sender.js";
 /** @typedef {import("../comparison.js").Difference} Difference */
 /** @typedef {import("./causes.js").Test["requests"]} Requests */
 /** @typedef {{ ignore: string[], mayRepeat?: string[], failures?: string[] }} Accepted */
+/** @typedef {{ store?: string, updateTimes?: string[], assumptions?: string[], has_masks?: boolean, reads_clock?: boolean }} Project */
 
 // Refuses to test a handler that fails or does nothing, and otherwise returns what a run without
 // faults shows about the test.
-/** @type {(targets: { label: string }[], has_users: boolean, requests: Requests, ignore: string[], has_masks: boolean) => object} */
-const check_reference = (targets, has_users, requests, ignore, has_masks) => {
+/** @type {(targets: { label: string }[], has_users: boolean, requests: Requests, ignore: string[], project: Project) => object} */
+const check_reference = (targets, has_users, requests, ignore, { has_masks, reads_clock }) => {
   /** @type {(order: number[]) => { number: number, status: number, body: string, failed?: boolean, _draws?: boolean, _report?: any }[]} */
   const responses_to = (order) => reference_run("early", requests(order)).responses;
   // A user's request may rightly fail after another one, as for the last item, or need another one first.
   const responses = responses_to(numbers_to(targets.length))
     .map((response) => has_users && !is_success(response) ? responses_to([response.number])[0] : response);
   const counts = (/** @type {string} */ table) => !is_listed(ignore, table);
-  const reports = responses.map(({ number, status, body, failed, _report: { error, written = [], misses = [], effects } = {} }) => ({
+  const reports = responses.map(({ number, status, body, failed, _report: { error, written = [], misses = [], rejections = [], effects, place } = {} }) => ({
+    place, rejection: rejections[0],
     name: targets[number - 1].label.replace(/^(event \d+), (.*)|^(.*), (request \d+)$/, "$1$4 ($2$3)"), status, body, failed, error,
     has_effect: effects || written.some(counts),
     miss: misses.find((/** @type {{ table: string }} */ { table }) => counts(table))?.text,
@@ -35,9 +37,13 @@ const check_reference = (targets, has_users, requests, ignore, has_masks) => {
       (has_masks && status >= 400 && status <= 403 ? "; the handler gets masks instead of secrets, so compute what depends on a secret" : ""));
   }
   if (!reports.some((one) => one.has_effect)) {
-    const { miss, error } = reports.find((one) => one.miss) ?? reports.find((one) => one.error) ?? {};
-    netsplitHost.refuse("the handler changes nothing" + (miss ? `, because ${advice(miss)}`
-      : error ? `, and logs: ${error}` : `; give the ${has_users ? "requests" : "events"} the fields that it expects`));
+    const { rejection, miss, error, place } =
+      reports.find((one) => one.rejection) ?? reports.find((one) => one.miss) ?? reports.find((one) => one.error) ?? reports[0];
+    let reason = `${place ? `, and responds at ${place}` : ""}; give the ${has_users ? "requests" : "events"} the fields that it expects`;
+    if (reads_clock) reason += ', or if it depends on the time of day, set startTime: "2026-01-01T12:00:00Z"';
+    if (error) reason = `, and logs: ${error}`;
+    if (rejection || miss) reason = `, because ${rejection ?? advice(miss)}`;
+    netsplitHost.refuse(`the handler changes nothing${reason}`);
   }
   // An update that does nothing for any of the events is not tested either.
   const updates = responses.flatMap(({ _report }) => _report.updates).filter(({ table }) => counts(table));
@@ -77,10 +83,11 @@ const option_for = (difference, cause) => {
  * @param {string} name  of the sender's node
  * @param {string[]} causes
  * @param {Accepted} accepted  by the test file
- * @param {{ store?: string, updateTimes?: string[], assumptions?: string[], has_masks?: boolean }} project
+ * @param {Project} project
  * @returns {Record<string, (world: World) => any>}
  */
-export const app_properties = (name, causes, accepted, { store = "prisma", updateTimes = [], assumptions = [], has_masks = false }) => {
+export const app_properties = (name, causes, accepted, project) => {
+  const { store = "prisma", updateTimes = [], assumptions = [] } = project;
   const has_users = name === "users";
   /** @type {(cause: string) => string} Only requests that repeat have all causes. */
   const listed = (cause) => causes.includes(cause) ? cause : "failsCleanly";
@@ -108,7 +115,7 @@ export const app_properties = (name, causes, accepted, { store = "prisma", updat
     const requests = (values) => values.map((value) => [sender.id, value]);
     const { targets, irregularities, process } = sender.options;
     const { notes, bodies, draws, calls } = JSON.parse(netsplitHost.remembered("reference", () =>
-      JSON.stringify(check_reference(targets, has_users, requests, accepted.ignore, has_masks))));
+      JSON.stringify(check_reference(targets, has_users, requests, accepted.ignore, project))));
     if (sender._pending.length > 0) {
       return cause === listed("recoversOnRetry") &&
         `${has_users ? "Request" : "Event"} ${sender._pending[0]} is retried for ever, and never succeeds.`;

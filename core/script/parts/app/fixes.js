@@ -26,6 +26,17 @@ export const fixes = {
     replaced: "Store the generated value only if there is none yet, with an updateMany whose where requires null.",
     other: "Make the writes one $transaction, together with the record that the request is done.",
   },
+  sql: {
+    handlesDuplicates: "In the same transaction as the writes, first insert the id of the event or request under a unique key " +
+      "with ON CONFLICT DO NOTHING, and skip the writes if that inserts no row.",
+    handlesReordering: "In one transaction, first lock the row with SELECT … FOR UPDATE, then retrieve the object's current state, " +
+      "and store that. Do not order events by their dates, because two can share a second.",
+    handlesConcurrency: "Let the database decide instead of reading first: use a unique key, or an UPDATE with the arithmetic " +
+      "and the condition in it. If you must read first, do so with FOR UPDATE, in a transaction.",
+    reportsFailures: awaited,
+    replaced: "Store the generated value only if there is none yet, with an UPDATE whose condition requires NULL.",
+    other: "Make the writes one transaction, together with the record that the request is done.",
+  },
   supabase: {
     handlesDuplicates: `${supabase_function} The function first inserts the id of the event or request under a unique key, ` +
       "and returns if that id exists.",

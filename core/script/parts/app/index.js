@@ -2,8 +2,10 @@
 // options, and has put all that concerns the project's code into the bundle (core/real_code).
 import { design } from "netsplit/parts";
 import { app_properties } from "./app_properties.js";
+import { Postgres } from "./postgres.js";
 import { App } from "./process_node.js";
 import { Provider, event_distance_us } from "./provider.js";
+import { RealRedis } from "./real_redis.js";
 import { Redis } from "./redis.js";
 import { Service } from "./service.js";
 import { SqlDatabase } from "./sql_database.js";
@@ -28,7 +30,7 @@ const named = (role, name) => Object.defineProperty(role, "name", { value: name 
  */
 const test_of = (options, name, role, causes, distance_us) => {
   const { process, ignore = [], mayRepeat, failures = [], irregularities, isolation, faultModel, longestFault } = options;
-  const { targets, stripe, database, redis } = project;
+  const { targets, stripe, postgres, real_redis, database, redis } = project;
   const app = named(class extends App { static isLongLived = process === "long-lived"; }, "App");
   Object.defineProperty(app, "projectCalls", { value: project.calls });
   // `verify` also tries a shared process, unless the test states the option.
@@ -40,6 +42,9 @@ const test_of = (options, name, role, causes, distance_us) => {
   return design({
     [name]: sender,
     app,
+    ...postgres && { db: named(Postgres.with({ initial: postgres }), "PostgreSQL") },
+    ...real_redis && { redis: named(RealRedis.with({ initial: real_redis }), "Redis") },
+    // A finding that 0.6.0 has saved has these two instead.
     ...database && { db: SqlDatabase.with({ ...database, ...isolation && { isolation } }) },
     ...redis && { redis: Redis.with(redis) },
     ...stripe && name !== "stripe" && { stripe: named(Provider.with({ ...Provider.options, summaries: stripe }), "Stripe") },

@@ -19,6 +19,12 @@ const call_timeout = "5s";
 const timeouts_max = 5;
 const stall_ms = 4000;
 
+// A finding that 0.6.0 has saved contains its process, and its database has ids for transactions.
+const has_own_process = "database" in JSON.parse(netsplitHost.project);
+
+/** @param {string[]} events */
+const commands_after = (events) => has_own_process ? netsplitHost.runProcess(events) : netsplitHost.ask(`process [${events}]`);
+
 // The process never sees the id of a transaction, so the model checker can rename those ids.
 /** @type {(ctx: Context, process: Process, command: Fields) => void} */
 const send = (ctx, process, command) => {
@@ -59,7 +65,7 @@ const feed = (ctx, process, event) => {
     return process.respond(0, { status: 504, _disturbed: [""] });
   }
   process._events.push(JSON.stringify(event));
-  for (const command of JSON.parse(netsplitHost.runProcess(process._events))) {
+  for (const command of JSON.parse(commands_after(process._events))) {
     if ("refusal" in command) netsplitHost.refuse(command.refusal);
     else if ("log" in command) console.log(command.log);
     else if ("call" in command) send(ctx, process, command);

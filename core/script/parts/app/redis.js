@@ -1,5 +1,5 @@
-// The Cache part with the commands of Redis. core/real_code/process/redis_commands.js has checked their
-// names and the number of their arguments. A reply is a string, a number, null, a list or { error }.
+// Only a finding that Netsplit 0.6.0 has saved uses this node. It is the Cache part with some commands
+// of Redis. A reply is a string, a number, null, a list or { error }.
 import { Cache } from "../cache.js";
 import { with_replaced_words } from "./app_outcome.js";
 

@@ -1,4 +1,5 @@
-// The Database part with the statements that Prisma and PostgREST are lowered to. It adds the
+// Only a finding that Netsplit 0.6.0 has saved uses this node. It is the Database part with the
+// statements to which that version lowered Prisma and PostgREST. It adds the
 // expressions of ../expression.js, statements that return their rows, foreign keys and checks.
 //
 //   Select { table, where, orderBy: [[column, sign, has_nulls_first, enum labels]], offset, limit, forUpdate }
@@ -76,6 +77,8 @@ export class SqlDatabase extends Database {
   // The client has checked every name against the schema, so none can be misspelt.
   start() {}
   noteWritten() {}
+
+  records() { return Object.fromEntries([...this.disk.tables.keys()].map((table) => [table, this.storedRows(table)])); }
 
   /** @type {typeof Database.publicState} */
   static publicState(database) {

@@ -1,0 +1,98 @@
+// Starts runner.mjs in a Node.js process without the user's environment, and passes events to it.
+// Where Node.js has its permission model, that process can neither read files nor start programs.
+
+import { spawn } from 'node:child_process';
+import { readFileSync, realpathSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { InputError } from '../project/input.mjs';
+
+/** @typedef {Record<string, any>} Command  host.js lists the kinds */
+
+const runner = realpathSync(fileURLToPath(new URL('runner.mjs', import.meta.url)));
+const permission_flag = ['--permission', '--experimental-permission'].find((flag) =>
+  process.allowedNodeEnvironmentFlags.has(flag),
+);
+const event_s_max = 10;
+
+export class HandlerProcess {
+  #child = spawn(
+    process.execPath,
+    [
+      ...(permission_flag ? [permission_flag, `--allow-fs-read=${runner}`] : []),
+      '--max-semi-space-size=32',
+      runner,
+    ],
+    {
+      cwd: '/',
+      // With one thread in the pool, its tasks end in the order in which they began.
+      env: { TZ: 'UTC', LC_ALL: 'en_US.UTF-8', UV_THREADPOOL_SIZE: '1' },
+      detached: true, // the command line still needs responses after Ctrl-C
+      stdio: ['pipe', 'pipe', 'ignore'],
+    },
+  );
+  #lines = createInterface(this.#child.stdout)[Symbol.asyncIterator]();
+  /** @type {(question: any) => Promise<unknown>} */
+  #answer = async () => null;
+
+  /**
+   * @param {string} code  the project's bundle
+   * @param {Record<string, string>} assets  the files that the bundle finds in netsplitShared
+   */
+  constructor(code, assets) {
+    this.#child.stdin.on('error', () => {});
+    process.once('exit', () => this.stop());
+    const contents = Object.entries(assets).map(([name, path]) => [name, readFileSync(path, 'base64')]);
+    this.#send({ code, assets: Object.fromEntries(contents) });
+  }
+
+  /**
+   * @param {object} data  the module "netsplit:data"
+   * @param {(question: any) => Promise<unknown>} answer  for what needs no simulated round trip
+   */
+  configure(data, answer) {
+    this.#answer = answer;
+    this.#send(data);
+  }
+
+  /** @param {unknown} message */
+  #send(message) {
+    this.#child.stdin.write(`${JSON.stringify(message)}\n`);
+  }
+
+  /** @type {(events: string[]) => Promise<Command[]>} Returns the response to the last event. */
+  async respond(events) {
+    const timer = setTimeout(() => this.stop(), 1000 * event_s_max * (1 + events.length / 100));
+    try {
+      for (this.#send(events); ;) {
+        const { value: line, done } = await this.#lines.next();
+        if (done) {
+          throw new InputError(
+            `the code runs for more than ${event_s_max} s without waiting, or uses all memory; ` +
+              'look for an endless loop',
+          );
+        }
+        const message = JSON.parse(line);
+        if (Array.isArray(message)) return message;
+        if (!('question' in message)) throw new InputError(replay_difference(message));
+        this.#send(await this.#answer(message.question));
+      }
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  stop() {
+    this.#child.kill('SIGKILL');
+  }
+}
+
+/** @param {{ first_commands: string, commands: string }} replay */
+function replay_difference({ first_commands, commands }) {
+  const at = [...commands].findIndex((letter, i) => letter !== first_commands[i]);
+  const [first, second] = [first_commands, commands].map((text) => text.slice(Math.max(at - 60, 0), at + 20));
+  return (
+    `the code is not deterministic: it has sent …${first}…, and in a replay …${second}…; ` +
+    'list the module that makes this value under replace in the test file'
+  );
+}

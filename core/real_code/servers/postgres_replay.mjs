@@ -1,0 +1,176 @@
+// Brings the private PostgreSQL to the end of a path, and takes one more step there. A path is the
+// data at the last time when no transaction was open, and the operations since then.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { InputError } from '../project/input.mjs';
+import { hash_of } from './contents.mjs';
+import { PostgresSession } from './postgres_session.mjs';
+
+/** @typedef {import('./postgres_session.mjs').Statement} Statement */
+/**
+ * @typedef {object} Operation
+ * @property {number} slot  stands for one session throughout a path
+ * @property {'start' | 'resume' | 'close'} kind
+ * @property {Statement} [statement]  this and the next two are for "start"
+ * @property {import('./postgres_session.mjs').Inputs} [inputs]
+ * @property {boolean} [detects_deadlocks]
+ * @property {boolean} [skips_pauses]
+ * @property {string} [outcome]  the hash of what the operation did the first time
+ */
+/** @typedef {{ base: import('./postgres_data.mjs').Data, operations: Operation[] }} Path */
+/** @typedef {'ended' | 'paused' | 'waiting'} Progress */
+
+/** @param {number} time_ms */
+const sql_time = (time_ms) => `'${new Date(time_ms).toISOString()}'`;
+
+/** @type {(blockers: Map<number, number[]>, pid: number) => boolean} */
+export function is_in_cycle(blockers, pid) {
+  const reached = new Set(blockers.get(pid));
+  for (const one of reached) for (const next of blockers.get(one) ?? []) reached.add(next);
+  return reached.has(pid);
+}
+
+export class PostgresReplay {
+  /** @type {Map<number, PostgresSession>} */
+  sessions = new Map();
+  /** @type {Path | undefined} Where the server is. */
+  #position;
+  /** @type {Map<PostgresSession, string>} The user of each connection. */
+  #connections = new Map();
+  /** @type {Set<PostgresSession>} */
+  #detectors = new Set();
+
+  /**
+   * @param {import('./postgres_server.mjs').Postgres} postgres
+   * @param {import('./postgres_data.mjs').PostgresData} data
+   * @param {(oid: number) => void} on_write
+   */
+  constructor(postgres, data, on_write) {
+    this.postgres = postgres;
+    this.data = data;
+    this.on_write = on_write;
+  }
+
+  /** @type {(statement: Statement) => Promise<[PostgresSession, string[]]>} With what sets it up. */
+  async unused_session({ user = 'postgres', settings = {} }) {
+    const { admin } = this.postgres;
+    const used = [...this.sessions.values()];
+    let [session] = [...this.#connections].find(([one, name]) => name === user && !used.includes(one)) ?? [];
+    if (!session) {
+      session = new PostgresSession(await this.postgres.connect(user), admin, this.on_write);
+      this.#connections.set(session, user);
+      await admin.query(`SELECT pg_advisory_lock(netsplit.gate(1), ${session.pid})`);
+    }
+    const setup = Object.entries(settings).map((entry) => `SELECT set_config(${entry.map((text) => admin.escapeLiteral(text))}, false)`);
+    return [session, setup];
+  }
+
+  /** @returns {Promise<Map<number, number[]>>} The processes for which each running session waits. */
+  async blockers() {
+    const pids = [...this.sessions.values()].filter((one) => one.is_running).map(({ pid }) => pid);
+    if (pids.length === 0) return new Map();
+    const { rows } = await this.postgres.admin.query(`SELECT pid, pg_blocking_pids(pid) AS others FROM unnest(ARRAY[${pids}]) pid`);
+    return new Map(rows.map((/** @type {any} */ { pid, others }) => [pid, others]));
+  }
+
+  /** @type {(session: PostgresSession) => Promise<Progress>} */
+  async #settle(session) {
+    if (this.sessions.size === 1) await session.progress;
+    for (let polls = 0; ;) {
+      if (session.is_running && !session.pause) await Promise.race([session.progress, sleep(1)]);
+      if (!session.is_running) return 'ended';
+      if (session.pause) return 'paused';
+      const blockers = await this.blockers();
+      const is_blocked = blockers.get(session.pid)?.some((pid) => pid !== this.postgres.admin.processID);
+      // A session that detects deadlocks gets the time to do so.
+      const may_fail = this.#detectors.has(session) && (++polls < 5 || is_in_cycle(blockers, session.pid));
+      if (is_blocked && !may_fail) break;
+    }
+    session.stop();
+    return 'waiting';
+  }
+
+  /** @type {(operation: Operation) => Promise<PostgresSession>} */
+  async #start({ slot, statement = { sql: '' }, inputs, detects_deadlocks }) {
+    const known = this.sessions.get(slot);
+    const [session, setup] = known ? [known, []] : await this.unused_session(statement);
+    this.sessions.set(slot, session);
+    if (detects_deadlocks) {
+      setup.push('CALL netsplit.detect_deadlocks()');
+      this.#detectors.add(session);
+    }
+    const { transaction_ms = 0, statement_ms = 0, seed = 0 } = inputs ?? {};
+    setup.push(`SET seed TO ${seed.toFixed(12)}; SET netsplit.transaction_time TO ${sql_time(transaction_ms)};
+      SET netsplit.statement_time TO ${sql_time(statement_ms)};
+      SET netsplit.pauses TO '${session.response.status === 'I' ? 'all' : 'functions'}'`);
+    session.send(statement, setup);
+    return session;
+  }
+
+  /** @param {number} slot */
+  async #close(slot) {
+    const session = /** @type {PostgresSession} */ (this.sessions.get(slot));
+    await session.reset();
+    this.sessions.delete(slot);
+    this.#detectors.delete(session);
+  }
+
+  /** @type {(operation: Operation) => Promise<{ progress: Progress, outcome: string }>} */
+  async #perform(operation) {
+    if (operation.kind === 'close') {
+      await this.#close(operation.slot);
+      return { progress: 'ended', outcome: 'ended' };
+    }
+    const session = operation.kind === 'start' ? await this.#start(operation) : this.sessions.get(operation.slot);
+    if (!session) throw new Error('only an open session can resume');
+    if (operation.kind === 'resume') await session.resume();
+    let progress = await this.#settle(session);
+    while (progress === 'paused' && operation.skips_pauses) {
+      await session.resume();
+      progress = await this.#settle(session);
+    }
+    return { progress, outcome: progress === 'ended' ? `ended ${hash_of(session.response)}` : progress };
+  }
+
+  /** Ends all transactions without a commit. */
+  async leave() {
+    this.#position = undefined;
+    // A waiter must be cancelled before its lock becomes free.
+    const is_running = (/** @type {number} */ slot) => Number(this.sessions.get(slot)?.is_running);
+    for (const slot of [...this.sessions.keys()].sort((a, b) => is_running(b) - is_running(a))) await this.#close(slot);
+  }
+
+  /**
+   * `irregular` is a statement of the path whose response has differed from its first one.
+   * @type {(path: Path, operation: Operation) => Promise<{ progress: Progress, irregular?: Statement }>}
+   */
+  async step({ base, operations }, operation) {
+    let done = this.#position?.operations ?? [];
+    if (this.#position?.base !== base || done.some((one, i) => one !== operations[i])) {
+      await this.leave();
+      await this.data.restore(base);
+      done = [];
+    }
+    this.#position = undefined;
+    let irregular;
+    for (const earlier of operations.slice(done.length)) {
+      const { progress, outcome } = await this.#perform(earlier);
+      if (outcome !== earlier.outcome) irregular ??= operations.findLast((one, i) => one.slot === earlier.slot && one.statement && i <= operations.indexOf(earlier))?.statement;
+      if (!earlier.outcome?.startsWith(progress))
+        throw new InputError(`PostgreSQL does not take the same locks each time for: ${irregular?.sql}`);
+    }
+    const { progress, outcome } = await this.#perform(operation);
+    operation.outcome ??= outcome;
+    this.#position = { base, operations: [...operations, operation] };
+    return { progress, irregular };
+  }
+
+  /** @type {(slot: number) => Promise<Operation>} Closes a session at the present position. */
+  async release(slot) {
+    await this.#close(slot);
+    /** @type {Operation} */
+    const operation = { slot, kind: 'close', outcome: 'ended' };
+    this.#position?.operations.push(operation);
+    return operation;
+  }
+}

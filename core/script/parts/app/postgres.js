@@ -1,0 +1,143 @@
+// The node for a real PostgreSQL. Its data and its sessions are hashes, and each of its steps is a
+// question to core/real_code/servers/postgres_steps.mjs. The node decides when a session continues.
+import { Part } from "../part.js";
+import { with_replaced_words } from "./app_outcome.js";
+import { ask, withhold_proof } from "./recorded.js";
+
+/** @typedef {{ name: string, status: "idle" | "paused" | "waiting" | "ready" }} Session */
+/**
+ * @typedef {object} ChangedTable  how a table differs from its initial rows
+ * @property {string} table
+ * @property {string[]} key  the columns of its primary key
+ * @property {boolean} has_others  some initial rows are unchanged
+ * @property {TableRow[]} removed
+ * @property {TableRow[]} added
+ */
+
+// The server notices after this long that the client of an open transaction has gone.
+const idle_timeout = "10s";
+
+/** @type {(postgres: { disk: { _data: string } }) => ChangedTable[]} */
+const changed_tables = ({ disk }) => ask("postgres", { data: disk._data });
+
+/** @type {(row: TableRow) => TableRow} Each write would list the time of its update. */
+const readable = (row) =>
+  Object.fromEntries(
+    Object.entries(row)
+      .filter(([column]) => !/^updated_?at$/i.test(column))
+      .map(([column, value]) => [column, value?.decimal ?? value]),
+  );
+
+export class Postgres extends Part {
+  static shape = "storage";
+  static crashes = true;
+  static options = { initial: { usual: "", other: "" } };
+  static reductions = { reads: [] };
+  static timers = { idle: {} };
+
+  disk = {
+    _data: this.options.initial[netsplitHost.referenceRun === "other" ? "other" : "usual"],
+    _former: /** @type {string[]} */ ([]), // the random words that commits have replaced
+  };
+  _state = ""; // while a session is open
+  /** @type {Session[]} */
+  _sessions = [];
+
+  /** @param {string} name */
+  session(name) {
+    return this._sessions.find((one) => one.name === name);
+  }
+
+  /** @type {OnCall} */
+  async Query(ctx, from, { _connection: name, _continues, _payload }) {
+    if (this.session(name)?.status !== (_continues ? "idle" : undefined))
+      throw new Failure("connection closed");
+    ctx.cancel("idle", { name });
+    let response = this.step(name, "start", _payload);
+    while (!response) {
+      if (this.session(name)?.status === "waiting") {
+        await ctx.until(() => this.session(name)?.status === "ready");
+        const waiters = this._sessions.filter(({ status }) => status !== "idle");
+        if (waiters.length > 1) await ctx.sleep(0);
+      } else {
+        await ctx.sleep(0); // any other event of this instant may come first
+      }
+      response = this.step(name, "resume");
+    }
+    if (this.session(name)) ctx.after(idle_timeout, "idle", { name });
+    return response;
+  }
+
+  /** @type {OnRequest} */
+  Close(ctx, from, { _connection: name }) {
+    ctx.cancel("idle", { name });
+    this.idle(ctx, { name });
+    return null;
+  }
+
+  /** @type {On<{ name: string }>} */
+  idle(ctx, { name }) {
+    if (this.session(name)?.status === "idle") this.step(name, "close");
+  }
+
+  /** @type {(name: string, kind: string, payload?: string) => object | undefined} The response. */
+  step(name, kind, payload) {
+    const names = [...this._sessions.map((one) => one.name), name];
+    const question = { state: this._state || this.disk._data, session: names.indexOf(name), kind, payload };
+    const { state, data, sessions, replaced, reply, summary, doubt } = ask("postgres", question);
+    if (doubt) withhold_proof(doubt);
+    this._state = state === data ? "" : state;
+    this._sessions = sessions.map((/** @type {any} */ { was, status }) => ({ name: names[was], status }));
+    this.disk._data = data;
+    for (const [before, after] of replaced)
+      this.disk._former = with_replaced_words(this.disk._former, before, after);
+    return reply && { _payload: reply, _summary: summary };
+  }
+
+  /** @type {(table: string) => TableRow[]} For the properties of a test file. */
+  rows(table) {
+    return ask("postgres", { data: this.disk._data, table });
+  }
+
+  /** @type {(table: string, id: Key) => TableRow | null} */
+  row(table, id) {
+    return this.rows(table).find((row) => row.id === id) ?? null;
+  }
+
+  /** @returns {import("../comparison.js").Outcome} It lists only what differs from the initial rows. */
+  records() {
+    return Object.fromEntries(
+      changed_tables(this).map(({ table, has_others, removed, added }) => [
+        table,
+        [
+          ...added.map((row) => (has_others ? { ...row, "#": {} } : row)),
+          ...removed.map((row) => ({ ...row, "#": { is_removed: true, has_others } })),
+        ],
+      ]),
+    );
+  }
+
+  /** @type {(postgres: any, other?: any) => Record<string, Map<unknown, TableRow>>} */
+  static publicState(postgres, other = postgres) {
+    /** @type {Record<string, Map<unknown, TableRow>>} */
+    const tables = {};
+    /** @type {(key: string[], row: TableRow) => unknown} */
+    const id_of = (key, row) => (key.length === 1 ? readable(row)[key[0]] : Object.values(readable(row)).slice(0, key.length || undefined).join(", "));
+    // A row that only the other state has changed still has its initial values here.
+    for (const { table, key, removed } of changed_tables(other))
+      tables[table] = new Map(removed.map((row) => [id_of(key, row), readable(row)]));
+    for (const { table, key, removed, added } of changed_tables(postgres)) {
+      const rows = (tables[table] ??= new Map());
+      for (const row of removed) rows.delete(id_of(key, row));
+      for (const row of added) rows.set(id_of(key, row), readable(row));
+    }
+    return tables;
+  }
+
+  /** @type {(postgres: Seen<Postgres>) => ProtocolView[]} */
+  static views(postgres) {
+    return changed_tables(postgres).map(({ table, added }) =>
+      this.table(postgres, added.map(readable), `${postgres.name}.${table}`),
+    );
+  }
+}
