@@ -21,7 +21,7 @@ import { causes } from './sites.js';
 /** @typedef {(request: Request, next: (changed: Request) => Promise<unknown>) => Promise<unknown>} Middleware */
 
 /** @type {Map<string, any>} */
-const shared = Reflect.get(globalThis, 'netsplitShared');
+const shared = netsplitShared;
 const plan_count_max = 10_000;
 
 /** @type {<T>(name: string, make: () => T) => T} */
