@@ -1,7 +1,6 @@
 // Guesses how a route is called, and with which requests, from the text of the project's code.
 
-import { all_of, amount_names, compared_text, model_named_by, names_in, value_named } from './guessed_values.mjs';
-import { placeholder_id } from './initial_rows.mjs';
+import { all_of, amount_names, compared_text, model_named_by, names_in, placeholder_id, value_named } from './guessed_values.mjs';
 import { InputError, read_source } from '../project/input.mjs';
 import { literal } from './source_text.mjs';
 import { defined_routes } from './test_options.mjs';

@@ -1,7 +1,7 @@
 // Guesses a test's environment, values and initial rows from the text of the project's code.
 
-import { placeholder_id } from './initial_rows.mjs';
-import { untyped_table } from '../process/stored_values.js';
+
+export const placeholder_id = (model, number) => model.fields.id?.type === 'Int' ? number : `${model.client_name}_${number}`;
 
 /** @typedef {import('../project/prisma_schema.mjs').Schema} Schema */
 /** @typedef {import('../project/prisma_schema.mjs').Model} Model */
@@ -98,7 +98,7 @@ export function supabase_rows(schema, code, metadata) {
   const tables = [...new Set(calls.map(({ table }) => table))].filter((name) =>
     !calls.some(({ table, method }) => table === name && /sert$/.test(method)) || Object.keys(metadata).some((field) => model_named_by(schema, field)?.name === name));
   return Object.fromEntries(tables.map((name) => {
-    const model = schema.models[name] ?? untyped_table(name);
+    const model = schema.models[name];
     const filters = calls.filter(({ table }) => table === name).flatMap(({ rest }) => [...rest.matchAll(/\.(?:eq|in)\("(\w+)", (true|false|"[^"]*")?/g)]);
     const balances = Object.keys(model.fields).filter((column) => /balance|credits|stock/.test(column) && /Int|Float|Decimal/.test(model.fields[column].type));
     return [name, [Object.fromEntries([

@@ -2,7 +2,6 @@
 
 import { dirname, resolve } from 'node:path';
 import { bundle_project } from '../project/bundle.mjs';
-import { call_sites } from '../project/call_sites.mjs';
 import { stripe_events } from './guessed_events.mjs';
 import { entry_of, provider_events, user_requests } from './guessed_requests.mjs';
 import { all_of, environment, names_in, prisma_rows, supabase_calls, supabase_rows } from './guessed_values.mjs';
@@ -11,7 +10,6 @@ import { escaped } from '../project/modules.mjs';
 import { read_prisma_schema } from '../project/prisma_schema.mjs';
 import { database_advice, database_of } from '../process/databases.js';
 import { block, entry_lines, filled, key, literal } from './source_text.mjs';
-import { supabase_schema } from '../project/supabase_schema.mjs';
 
 /** @typedef {import('../project/prisma_schema.mjs').Schema} Schema */
 
@@ -55,8 +53,9 @@ export async function new_test_file(tools, file, route) {
   const prisma_schema = read_prisma_schema(tools, root);
   const bundle = await bundle_project(tools, { root, routes: [resolve(route)], prisma_schema, replaced: [], skipped: service_packages });
   const has_prisma = bundle.clients.has('prisma');
-  const schema = has_prisma ? prisma_schema : bundle.clients.has('supabase') ? await supabase_schema(tools, route) : null;
-  const code = call_sites(bundle, '', root, schema).own_code;
+  const schema = has_prisma && prisma_schema ? { provider: prisma_schema.provider, enums: {}, models: Object.fromEntries(prisma_schema.models.map((model) =>
+    [model.name, { ...model, fields: Object.fromEntries(model.fields.map((field) => [field.name, field])) }])) } : null;
+  const code = bundle.own_files.map(({ name, source }) => tools.esbuild.transformSync(source, { loader: name.endsWith('x') ? 'tsx' : 'ts' }).code).reverse().join('\n');
   const [unsupported] = [...bundle.databases, ...bundle.packages.has('firebase-admin') ? all_of(code, /\.(firestore|database)\(/g).map((name) => `firebase-admin/${name}`) : []];
   if (unsupported && !schema)
     throw new InputError(`--for: ${route} uses ${database_of(unsupported)} (${unsupported}), which Netsplit does not support; ${database_advice}`);
@@ -71,11 +70,8 @@ export async function new_test_file(tools, file, route) {
     ...entry_lines(entry.options).map((line) => `  ${line}`),
     ...has_prisma && schema?.provider !== 'postgresql'
       ? [`  assumePostgres: true,  // TODO: the schema is for ${schema?.provider}, whose locks and isolation differ`] : [],
-    .../\bIntl\.|\.toLocale(Date|Time)?String\(/.test(code) ? ['  plainFormats: true,  // numbers and times are formatted without a locale'] : [],
     ...block('env', '{}', filled(entry_lines(env))),
     ...block('rows', '{}', entry_lines(rows), 'TODO: check that these rows exist before the first request.'),
-    ...block('unique', '{}', entry_lines(schema && !has_prisma ? implied_keys(code, schema) : {})),
-    ...block('procedures', '{}', all_of(code, /\.rpc\("(\w+)"/g).map((name) => `// async ${name}(args, db) {},`), 'TODO: write each stored procedure as a function.'),
     ...block('objects', '{}', entry_lines(objects), 'TODO: these values are invented. Write the metadata that your checkout sets; Stripe does not copy it between objects.'),
     ...events ? block('events', '[]', events, is_from_stripe ? undefined : 'TODO: write the events as the provider sends them.')
       : block('requests', '[]', user_requests(code, env, schema, entry).map((request) => `${literal(request)},`),
