@@ -7,6 +7,7 @@
 #include "cli/common.h"
 #include "cli/loader.h"
 #include "cli/protected_files.h"
+#include "cli/saved_project.h"
 #include "core/base/hash.h"
 #include "core/base/plain_text.h"
 #include "core/base/platform/files.h"
@@ -105,7 +106,8 @@ Result<std::string> code_file_for(const std::string& what, const std::string& ou
   return fs::proximate(fs::absolute(code, fault), folder, fault).generic_string();
 }
 
-std::string text_with_trace_hash(const Scenario& found) {
+std::string text_with_trace_hash(const Scenario& given) {
+  const Scenario found = with_recorded_answers(given);
   Json json = scenario_json(found);
   if (const Result<HeadlessRun> run = run_headless(found, {}, 1))
     json["trace_hash"] = format_hash(run.value().session->trace_hash());

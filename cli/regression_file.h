@@ -11,7 +11,7 @@
 namespace netsplit::cli {
 
 // The file of an ordinary counterexample, which records the trace hash of its run.
-std::string text_with_trace_hash(const Scenario& found);
+std::string text_with_trace_hash(const Scenario& given);
 
 // The path of the JavaScript file that `what` is or names, relative to the folder of `out`.
 // Errors: there is no such file, or no `out`.

@@ -3,7 +3,8 @@
 
 import project from 'netsplit:data';
 import { private_random } from './determinism.js';
-import { call_part, current_site, host } from './host.js';
+import { call_part, current_site, host, shortened } from './host.js';
+import { masked } from './secrets.js';
 
 /** @typedef {import('../servers/postgres_session.mjs').Statement} Statement */
 /** @typedef {import('../servers/postgres_steps.mjs').Reply} Reply */
@@ -91,7 +92,7 @@ export class Connection {
     const { site = is_end ? transaction.site : current_site() } = call;
     const inputs = { transaction_ms: transaction.time_ms, statement_ms: host.now_ms, seed: private_random('database') };
     const payload = { statement: this.#in_session(statement), inputs };
-    const fields = { _connection: this.#name, _continues: this.#is_held };
+    const fields = { sql: shortened(masked(text)), _connection: this.#name, _continues: this.#is_held };
     const { result: reply, failure } = await call_part({ to: 'db', message: 'Query', fields, payload }, site, text);
     this.#is_held = Boolean(reply?.is_held);
     if (failure) throw new Error(failure);

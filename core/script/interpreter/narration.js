@@ -110,7 +110,7 @@
     if (ending === endings.nothing) return [kinds.result, call, "", "", false];
     if (ending === endings.value) return [kinds.result, call, literal(fields.value), "", false];
     if (ending === endings.record && "_payload" in fields)  // the hash of a real server's reply
-      return [kinds.result, call, fields._summary ?? literal(fields.value), "", false];
+      return [kinds.result, call, fields.summary ?? literal(fields.value), "", false];
     if (ending === endings.record) return [kinds.result, call, literal(fields), "", false];
     if (ending === endings.failure)
       return [kinds.failure, call, `Failure(${literal(fields.code)})`, "", false];

@@ -58,6 +58,8 @@ std::shared_ptr<ProjectAnswers> ProjectAnswers::of(std::string_view line) {
   return saved;
 }
 
+bool ProjectAnswers::is_saved(std::string_view line) { return take_field(line) == saved_id; }
+
 std::optional<std::string> ProjectAnswers::known_answer(std::uint64_t hash) {
   const std::lock_guard lock(guard_);
   const auto known = answers_.find(hash);

@@ -27,6 +27,7 @@ class ProjectAnswers {
   // Requires: no script is running.
   static void connect(std::string_view id, Ask ask);
   static std::shared_ptr<ProjectAnswers> of(std::string_view line);
+  static bool is_saved(std::string_view line);
 
   // Thread-safe. Errors: a program refuses, or a saved finding lacks the answer.
   Result<std::string> answer(std::string_view question);

@@ -58,6 +58,8 @@ int line_in_project(std::string_view bundle, const std::string& place) {
   return 0;
 }
 
+bool is_blank(std::string_view text) { return text.find_first_not_of(" \t\n") == text.npos; }
+
 void draw_code_mark(Surface surface, const CodeMark& mark, const Rect& row) {
   using Kind = CodeMark::Kind;
   const Palette& p = palette();
@@ -156,13 +158,15 @@ void CodeListing::frame(std::string_view source, const std::vector<CodeMark>& ma
     ++number;
     if (next_file != files.end() && number == next_file->lines_before) {
       lines_before_file = number;
+      const BundledFile& file = *next_file++;
+      if (hides_script && is_blank(source.substr(file.begin, file.end - file.begin))) continue;
       const Rect heading = column.take(px(36));
       draw::text_in(surface, {heading.x + px(12), heading.y + px(8), heading.w - px(24), px(24)},
-                    Type::caption_strong, palette().muted, next_file->path);
-      ++next_file;
+                    Type::caption_strong, palette().muted, file.path);
       continue;
     }
-    if (hides_script && next_file == files.begin()) continue;
+    // A saved finding of a project has blank lines in place of those that it does not quote.
+    if (hides_script && (next_file == files.begin() || is_blank(line))) continue;
     const float width = rect.w - gutter - px(12);
     const std::size_t spaces = std::min(line.find_first_not_of(" \t"), line.size());
     const float indent =

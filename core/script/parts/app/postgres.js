@@ -17,8 +17,8 @@ import { ask, withhold_proof } from "./recorded.js";
 // The server notices after this long that the client of an open transaction has gone.
 const idle_timeout = "10s";
 
-/** @type {(postgres: { disk: { _data: string } }) => ChangedTable[]} */
-const changed_tables = ({ disk }) => ask("postgres", { data: disk._data });
+/** @type {(postgres: { disk: { data: string } }) => ChangedTable[]} */
+const changed_tables = ({ disk }) => ask("postgres", { data: disk.data });
 
 /** @type {(row: TableRow) => TableRow} Each write would list the time of its update. */
 const readable = (row) =>
@@ -36,7 +36,7 @@ export class Postgres extends Part {
   static timers = { idle: {} };
 
   disk = {
-    _data: this.options.initial[netsplitHost.referenceRun === "other" ? "other" : "usual"],
+    data: this.options.initial[netsplitHost.referenceRun === "other" ? "other" : "usual"],
     _former: /** @type {string[]} */ ([]), // the random words that commits have replaced
   };
   _state = ""; // while a session is open
@@ -83,20 +83,20 @@ export class Postgres extends Part {
   /** @type {(name: string, kind: string, payload?: string) => object | undefined} The response. */
   step(name, kind, payload) {
     const names = [...this._sessions.map((one) => one.name), name];
-    const question = { state: this._state || this.disk._data, session: names.indexOf(name), kind, payload };
+    const question = { state: this._state || this.disk.data, session: names.indexOf(name), kind, payload };
     const { state, data, sessions, replaced, reply, summary, doubt } = ask("postgres", question);
     if (doubt) withhold_proof(doubt);
     this._state = state === data ? "" : state;
     this._sessions = sessions.map((/** @type {any} */ { was, status }) => ({ name: names[was], status }));
-    this.disk._data = data;
+    this.disk.data = data;
     for (const [before, after] of replaced)
       this.disk._former = with_replaced_words(this.disk._former, before, after);
-    return reply && { _payload: reply, _summary: summary };
+    return reply && { _payload: reply, summary: summary };
   }
 
   /** @type {(table: string) => TableRow[]} For the properties of a test file. */
   rows(table) {
-    return ask("postgres", { data: this.disk._data, table });
+    return ask("postgres", { data: this.disk.data, table });
   }
 
   /** @type {(table: string, id: Key) => TableRow | null} */
