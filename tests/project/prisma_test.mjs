@@ -1,7 +1,11 @@
 // Runs handlers that use the real Prisma client, as written for Prisma 6 and for Prisma 7.
 import assert from 'node:assert/strict';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import test from 'node:test';
-import { netsplit, printed, read, write, write_endpoint } from './harness.mjs';
+import { folder, netsplit, printed, read, write, write_endpoint } from './harness.mjs';
+
+rmSync(join(folder, 'supabase'), { recursive: true });
 
 const rows = 'rows: { User: [{ id: "a", email: "a@example.com" }] },';
 const route = (body) => `import { Plan, Prisma, PrismaClient } from "@prisma/client";
@@ -24,7 +28,7 @@ test('a row lock in raw SQL fixes a lost update, which is shown at its lines', (
       const [user] = await tx.$queryRaw\`SELECT credits FROM "User" WHERE id = \${"a"} ${lock}\`;
       await tx.user.update({ where: { id: "a" }, data: { credits: user.credits + 1 } });
     });`);
-  const options = `${rows} requests: [{}, {}], faultModel: [],`;
+  const options = `${rows} requests: [{}, {}],`;
   const report = netsplit(1, ['verify', write_endpoint(add_credit(''), options)]);
   assert.match(report, /route\.ts:6[^]*route\.ts:7/);
   netsplit(0, ['verify', write_endpoint(add_credit('FOR UPDATE'), options)]);
@@ -33,9 +37,10 @@ test('a row lock in raw SQL fixes a lost update, which is shown at its lines', (
 test('only a project for Prisma 5 or 6 has middleware and the target of a unique violation', () => {
   const code = route(`db.$use?.((params, next) => (console.log(params.action), next(params)));
     await db.user.create({ data: { email: "a@example.com", plan: Plan.PRO } }).catch((error) =>
-      console.log(error instanceof Prisma.PrismaClientKnownRequestError, error.code, String(error.meta.target)));`);
+      console.log(error instanceof Prisma.PrismaClientKnownRequestError, error.code, String(error.meta.target)));
+    await db.auditLog.create({ data: { message: "done" } });`);
   use_version('^6.1.0');
-  assert.deepEqual(printed(write_endpoint(code, rows)), ['create', 'true P2002 email']);
+  assert.deepEqual(printed(write_endpoint(code, rows)), ['create', 'true P2002 email', 'create']);
   use_version('^7.0.0');
   assert.deepEqual(printed(write_endpoint(code, rows)), ['true P2002 undefined']);
 });

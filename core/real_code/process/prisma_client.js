@@ -144,20 +144,6 @@ const with_removed_features = (Client, rethrow) =>
     }
   };
 
-/** @type {WeakMap<object, import('./sites.js').Cause>} By the arguments of a query. */
-const query_causes = new WeakMap();
-
-/**
- * Prisma sends the queries of one tick in the context of the first. It asks for comments just before
- * each statement, which is the time to return to the context of that statement's own query.
- * @param {{ query: { query?: any, queries?: any[] } }} statement
- */
-function resume_cause({ query: { query, queries = [query] } }) {
-  const cause = query_causes.get(queries[0].arguments);
-  if (cause) causes.enterWith(cause);
-  return {};
-}
-
 /** @type {(parts: Parts, schema: Schema, model: object) => any} */
 function client_class(parts, schema, runtimeDataModel) {
   const Client = parts.runtime.getPrismaClient({
@@ -173,22 +159,14 @@ function client_class(parts, schema, runtimeDataModel) {
   const rethrow = (/** @type {unknown} */ error) => throw_as_before(parts, error);
   const Base = schema.version < 7 ? with_removed_features(Client, rethrow) : Client;
   return class PrismaClient extends Base {
-    /** @param {Record<string, any>} [options] */
-    constructor({ log, transactionOptions, omit, comments = [] } = {}) {
-      const options = Object.entries({ log, transactionOptions, omit });
+    /** @param {Record<string, unknown>} [options] */
+    constructor({ log, transactionOptions, omit, comments } = {}) {
+      const options = Object.entries({ log, transactionOptions, omit, comments });
       super({
         ...Object.fromEntries(options.filter(([, value]) => value)),
         adapter: new_adapter(parts),
-        comments: [resume_cause, ...comments],
         errorFormat: 'minimal', // any other format reads the caller's source file
       });
-      const handler = this._requestHandler;
-      const send = handler.request.bind(handler);
-      handler.request = (/** @type {Request} */ request) => {
-        const key = request.protocolQuery.query.arguments;
-        if (key) query_causes.set(key, causes.getStore() ?? {});
-        return send(request);
-      };
     }
 
     /** @type {(work: any, options?: object) => unknown} The commit belongs to this call. */
