@@ -57,8 +57,10 @@ function note_in_report(reply, { site, text, summarise = summary_of }) {
   }
   const { verb, count, table = '' } = summarise(reply);
   if (count === 0 && verb !== 'INSERT') report.misses.push({ table, text: call });
-  if (verb === 'UPDATE')
-    report.updates.push({ table, text: call, offset: site?.offset, why: count === 0 ? 'changes no row' : '' });
+  if (verb !== 'UPDATE') return;
+  let why = /[+-] 0\b(?!\.)/.test(text ?? '') ? 'adds 0' : '';
+  if (count === 0) why = 'changes no row';
+  report.updates.push({ table, text: call, offset: site?.offset, why });
 }
 
 let connection_count = 0;

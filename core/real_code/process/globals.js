@@ -2,7 +2,7 @@
 
 import './determinism.js';
 import { webcrypto } from './crypto.js';
-import { host, place_of, shown, unsupported, with_others_unsupported } from './host.js';
+import { host, place_of, shown, unsupported } from './host.js';
 import { masked } from './secrets.js';
 
 const log_lines_max = 100; // for one event
@@ -20,7 +20,7 @@ const ignore = () => {};
 /** @type {(names: string, value: unknown) => object} */
 const all_as = (names, value) => Object.fromEntries(names.split(' ').map((name) => [name, value]));
 
-export const process = with_others_unsupported('process', {
+export const process = {
   /** @type {Record<string, string>} */
   env: { NODE_ENV: 'production' },
   argv: [],
@@ -38,7 +38,8 @@ export const process = with_others_unsupported('process', {
   listeners: () => [],
   listenerCount: () => 0,
   ...all_as('emitWarning on once off addListener removeListener', ignore),
-  ...all_as('browser type __nwjs getBuiltinModule binding', undefined),
+  exit: unsupported('process.exit'),
+  memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0 }),
   [Symbol.toStringTag]: 'process',
   hrtime: Object.assign(
     ([seconds, nanos] = [0, 0]) => [Math.floor(performance.now() / 1000) - seconds, performance.now() % 1000 * 1e6 - nanos],
@@ -47,7 +48,7 @@ export const process = with_others_unsupported('process', {
   stdout: { write: printer(false) },
   stderr: { write: printer(true), fd: 2 },
   nextTick: real_process.nextTick,
-});
+};
 
 const replaced = {
   process,

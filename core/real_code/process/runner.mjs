@@ -26,17 +26,22 @@ import { compileFunction } from 'node:vm';
 const { process } = globalThis;
 const heaps_max = 200;
 const require = createRequire(import.meta.url);
-const chunk = Buffer.alloc(1 << 16);
+const chunk = Buffer.alloc(1 << 20);
+let input = Buffer.alloc(0);
 
-/** The host writes one line, and then waits. Blocking here leaves the event loop to the handler. */
+/** Blocking here leaves the event loop to the handler. */
 function read_line() {
-  const chunks = [];
-  do {
+  let end = input.indexOf('\n');
+  while (end < 0) {
     const size = readSync(0, chunk);
     if (size === 0) process.exit();
-    chunks.push(Buffer.from(chunk.subarray(0, size)));
-  } while (chunks[chunks.length - 1].at(-1) !== 10);
-  return JSON.parse(Buffer.concat(chunks).toString());
+    const searched = input.length;
+    input = Buffer.concat([input, chunk.subarray(0, size)]);
+    end = input.indexOf('\n', searched);
+  }
+  const line = input.toString('utf8', 0, end);
+  input = input.subarray(end + 1);
+  return JSON.parse(line);
 }
 
 /** @param {string} line */
