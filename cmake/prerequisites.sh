@@ -38,8 +38,8 @@ tests    package                     fonts-dejavu-core    -                    t
 tests    package                     fonts-wqy-microhei   -                    a Chinese font
 tests    package                     -                    coreutils            GNU coreutils
 tests    package                     -                    gnu-sed              GNU sed
-servers  package                     postgresql           -                    PostgreSQL
-servers  command:redis-server        redis-server         -                    Redis
+postgres package                     postgresql           postgresql@17        PostgreSQL
+servers  command:redis-server        redis-server         redis                Redis
 servers  command:etcd                etcd-server          -                    etcd
 shells   command:zsh                 zsh                  -                    Zsh
 shells   command:fish                fish                 fish                 fish

@@ -20,8 +20,8 @@ export default [
     },
   },
   {
-    files: ['core/real_code/process/*.js'],  // modules that run in a project's process, and provide the globals of Node.js
-    languageOptions: { globals: globals.node },
+    files: ['core/real_code/process/**/*.js'],  // modules of a project's bundle, which gets two parameters
+    languageOptions: { globals: { ...globals.node, netsplitRunner: 'readonly', netsplitShared: 'readonly' } },
   },
   {
     files: ['web/editor/*.js', 'ui/learn/*.js'],  // modules

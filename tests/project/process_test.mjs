@@ -1,4 +1,4 @@
-// A process runs JavaScript as Node.js does, reaches nothing real, and refuses what it cannot run.
+// A process is real Node.js with a simulated clock, and refuses what it cannot run.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ const save = 'await prisma.user.update({ where: { id: "user_1" }, data: { plan: 
 
 const language = `
 import crypto from "node:crypto";
+import { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter } from "events";
 let calls = 0;
 class Account { #cents = 5n; static #count = 0; #double() { return this.#cents * 2n; } get total() { Account.#count++; return this.#double(); } }
@@ -31,7 +32,10 @@ export async function results() {
   emitter.emit("a", 7), emitter.emit("a", 8);
   const date = new Date(Date.UTC(2026, 0, 31, 23));
   date.setMonth(date.getMonth() + 1);
+  const storage = new AsyncLocalStorage();
+  const stored = await storage.run(3, () => pause(1).then(() => storage.getStore()));
   return [
+    [stored, 2 ** 0.5, (1234.5).toLocaleString("de-DE"), new Intl.DateTimeFormat("en").format(date)],
     [proxy[key], proxy.other, weak.get(proxy), [...shared.keys()], String(new Account().total), order, all, overrides, 0.1 + 0.2],
     [date.toISOString(), date.getHours(), new Date() instanceof Date, structuredClone(new Set([1])).size, btoa("é"), Buffer.from("é€").toString("base64")],
     [crypto.createHmac("sha256", "k").update("é").update(Buffer.from([255])).digest("hex"), crypto.createHash("md5").update("6869", "hex").digest("base64")],
@@ -92,13 +96,11 @@ test("a replacement's calls are effects, which an idempotency key or the option 
 
 test('what is unsupported is refused with its name, its line and a remedy, even if the error is caught', () => {
   for (const [code, name, top] of [
-    ['await prisma.$queryRaw`SELECT 1`', 'SQL text ($queryRaw) in Prisma'],
-    ['await prisma.user.findMany({ distinct: ["email"] })', 'cursor, distinct'],
     ['await stripe.refunds.create({ charge: "ch_1" })', 'the request POST /v1/refunds to Stripe'],
     ['await stripe.subscriptions.list({ price: "price_9" })', 'the filter price'],
     ['await fetch("https://shipping.invalid/")', 'a request to shipping.invalid'],
     ['readFileSync(".env")', 'node:fs.readFileSync', 'import { readFileSync } from "fs";'],
-    ['new Intl.NumberFormat()', 'Intl'],
+    ['execSync("true")', 'node:child_process.execSync', 'import { execSync } from "node:child_process";'],
   ]) {
     const report = netsplit(3, ['verify', '--runs', '50', write_handler(`try { ${code}; } catch {} ${save}`, { top })]);
     assert.ok(report.startsWith(`Not tested: route.ts:3: Netsplit does not support ${name}`) && report.includes('test file'), report);
@@ -106,17 +108,14 @@ test('what is unsupported is refused with its name, its line and a remedy, even 
 });
 
 test('an unsupported call that only a fault reaches prevents a pass', () => {
-  const file = write_handler(`try { ${save} } catch (error) { await prisma.$executeRaw\`SELECT 1\`.catch(() => {}); throw error; }`);
-  assert.match(netsplit(3, ['verify', file, '--runs', '100']), /^Not tested: route\.ts:3: Netsplit does not support SQL text \(\$executeRaw/);
+  const file = write_handler(`try { ${save} } catch (error) { await fetch("https://alarm.invalid/").catch(() => {}); throw error; }`);
+  assert.match(netsplit(3, ['verify', file, '--runs', '100']), /^Not tested: route\.ts:3: Netsplit does not support a request to alarm\.invalid/);
 });
 
-test('an endless loop, an endless recursion and a huge heap meet their limits', () => {
-  for (const [code, limit] of [
-    ['for (;;) try { for (;;); } catch {}', /route\.ts:\d: the code takes more than 10 million steps/],
-    ['for (;;) await null;', /more than 10 million steps/],
-    ['try { (function f() { f(); })(); } catch {}', /nested more than 200 deep/],
-    ['for (const all = []; ;) all.push(new Uint8Array(1 << 22));', /more than 128 MiB/],
-  ]) assert.match(netsplit(3, ['verify', '--runs', '50', write_handler(code)]), limit);
-  write('huge.js', `export default "${'x'.repeat(9 << 20)}";`);
-  assert.match(netsplit(2, ['verify', write_handler('console.log(huge);', { top: 'import huge from "./huge.js";' })]), /the limit is 8 MiB.* huge\.js/);
+test('an endless loop and a value that differs in a replay are not tested', () => {
+  assert.match(netsplit(3, ['verify', '--runs', '50', write_handler('for (;;) await null;')]), /more than 10 s without waiting/);
+  const key = 'generateKeySync("hmac", { length: 64 }).export().toString("hex")';
+  const file = write_handler(`await prisma.user.update({ where: { id: "user_1" }, data: { status: ${key} } });`,
+    { top: 'import { generateKeySync } from "crypto";' });
+  assert.match(netsplit(3, ['verify', '--runs', '50', file]), /the code is not deterministic/);
 });

@@ -13,10 +13,15 @@ test('new --for writes a test that finds the bugs, leaks nothing, and keeps a re
   assert.ok(netsplit(0, ['run', 'hook.netsplit.ts']).includes(read('trace_hash.txt').trim()), 'the npm package has this hash too');
   const report = netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100', '--property', 'handles_concurrency', '--out', 'bug.json'], env);
   assert.match(report, /User\.credits is 10, but would be 5 if each request ran once/);
-  assert.ok(report.includes(`${route}:13: prisma.payment.findFirst({ where: { sessionId: "cs_1" } }) → null`), report);
+  assert.match(report, /route\.ts:13: prisma\.payment\.findFirst\(SELECT .* FROM Payment WHERE sessionId = 'cs_1' LIMIT 1\) → no row/);
   assert.match(report, /Link: none: a share link never contains a project's source/);
   assert.doesNotMatch(read('bug.json'), /file-secret|shell-secret|schema-password|netsplit shop|netsplit-[0-9a-f]{16}/);
-  assert.match(netsplit(0, ['run', 'bug.json']), /violation reproduced/);
+  assert.match(read('bug.json'), /prisma\.payment\.findFirst\(\{/);
+  assert.doesNotMatch(read('bug.json'), /new PrismaClient|customer\.subscription\.deleted":/, 'only the quoted lines are saved');
+  const without_programs = netsplit(0, ['run', 'bug.json'], { PATH: '', NETSPLIT_SERVERS: '' });
+  assert.match(without_programs, /violation reproduced/);
+  assert.doesNotMatch(without_programs, /differs from the counterexample/);
+  assert.match(netsplit(3, ['verify', 'bug.json', '--runs', '50', '--property', 'recovers_on_retry']), /a saved finding has only its own run/);
 
   netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100', '--property', 'handles_concurrency', '--out', 'test.json', '--regression']);
   netsplit(1, ['run', 'test.json']);
@@ -38,7 +43,7 @@ test('no output replaces a file of the project', () => {
 test('a handler that does nothing is not tested, and the verdict names the lookup', () => {
   const file = write_handler('const user = await prisma.user.findUnique({ where: { email: "nobody@example.com" } }); if (user) await prisma.user.delete({ where: { id: user.id } });');
   assert.match(netsplit(3, ['verify', file]),
-    /^Not tested: the handler changes nothing, because prisma\.user\.findUnique\(\{ where: \{ email: "nobody@example.com" \} \}\) in route\.ts:3 found no row/);
+    /^Not tested: the handler changes nothing, because prisma\.user\.findUnique\(SELECT .* email = 'nobody@example.com'.*\) in route\.ts:3 found no row/);
 });
 
 test('a pass lists an update that adds nothing, and top-level calls of a stub are no effects', () => {
@@ -54,14 +59,17 @@ test('a mistake in the test file or the project gets one message', () => {
     [() => write_handler('prisma;', { options: 'rows: { User: [{ plan: "GOLD" }] },' }), /rows: User\.plan must be one of FREE, PRO/],
     [() => write_handler('', { options: 'replace: { resent: {} },' }), /replace lists "resent", which the handler does not import/],
     [() => write_handler('left();', { top: 'import { left } from "left-out";' }), /route\.ts:1: cannot find the module "left-out"/],
+    [() => write_handler('', { options: 'procedures: {},' }), /procedures no longer exists, because the functions in your migrations run/],
+    [() => write_handler('', { options: 'rows: { User: [Promise.reject(new Error("no fixture"))] },' }), /test\.ts: Error: no fixture/],
     [() => write_handler('const x = ;'), /route\.ts:3: Unexpected ";"/],
   ]) {
     const text = netsplit(2, ['verify', file()]);
     assert.match(text, message);
     assert.equal(text.trim().split('\n').length, 1);
   }
+  assert.match(netsplit(2, ['verify', write_handler('prisma;')], { NETSPLIT_SERVERS: here('unit') }), /PostgreSQL, whose server is not installed; install it with: .* install postgresql/);
   assert.match(netsplit(2, ['verify', 'test.ts'], { NETSPLIT_TOOLS: 'tools' }), /install them once with: npm install .*--prefix .*tools" .*esbuild@/);
-  assert.match(netsplit(2, ['verify', 'test.ts'], { PATH: here('oracle') }), /need Node\.js 18 or newer.*apt install nodejs/);
+  assert.match(netsplit(2, ['verify', 'test.ts'], { PATH: here('unit') }), /need Node\.js 18 or newer.*apt install nodejs/);
 });
 
 const design = (key) => `import { Client, Database, Payments, asIfOnce, design } from "netsplit/parts";

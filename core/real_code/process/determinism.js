@@ -121,14 +121,14 @@ function handle_of(id, timer) {
   return handle;
 }
 
-// The long timers of these packages close idle connections, which changes no outcome.
+// The long timers of these packages close idle connections, and the shortest ones only yield.
 const pool_at_top_of_stack = /^.*\n +at node_modules\/(pg-pool|postgres|tarn)(\n|$)/;
 const pool_timer_ms_min = 10_000;
 
 /** @param {boolean} repeats */
 const timer_function = (repeats) => (/** @type {Function} */ callback, delay = 0, /** @type {unknown[]} */ ...values) => {
   const delay_ms = delay >= 1 && delay < 2 ** 31 ? Math.trunc(delay) : 1;
-  const stack = repeats || delay_ms >= pool_timer_ms_min ? String(new Error().stack) : '';
+  const stack = repeats || delay_ms === 1 || delay_ms >= pool_timer_ms_min ? String(new Error().stack) : '';
   const is_of_pool = pool_at_top_of_stack.test(stack);
   /** @type {Timer} */
   const timer = {
@@ -142,6 +142,7 @@ const timer_function = (repeats) => (/** @type {Function} */ callback, delay = 0
   };
   const id = next_id();
   timers.set(id, timer);
+  if (is_of_pool && delay_ms === 1) setImmediate(fire_timer, id);
   return handle_of(id, timer);
 };
 const clear = (/** @type {unknown} */ handle) => void timers.delete(Number(handle));

@@ -20,6 +20,7 @@ export class HandlerProcess {
     process.execPath,
     [
       ...(permission_flag ? [permission_flag, `--allow-fs-read=${runner}`] : []),
+      '--no-warnings',
       '--max-semi-space-size=32',
       runner,
     ],
@@ -28,9 +29,10 @@ export class HandlerProcess {
       // With one thread in the pool, its tasks end in the order in which they began.
       env: { TZ: 'UTC', LC_ALL: 'en_US.UTF-8', UV_THREADPOOL_SIZE: '1' },
       detached: true, // the command line still needs responses after Ctrl-C
-      stdio: ['pipe', 'pipe', 'ignore'],
+      stdio: ['pipe', 'pipe', 'pipe'],
     },
   );
+  #log = '';
   #lines = createInterface(this.#child.stdout)[Symbol.asyncIterator]();
   /** @type {(question: any) => Promise<unknown>} */
   #answer = async () => null;
@@ -41,6 +43,7 @@ export class HandlerProcess {
    */
   constructor(code, assets) {
     this.#child.stdin.on('error', () => {});
+    this.#child.stderr.on('data', (text) => (this.#log = `${this.#log}${text}`.slice(0, 4000)));
     process.once('exit', () => this.stop());
     const contents = Object.entries(assets).map(([name, path]) => [name, readFileSync(path, 'base64')]);
     this.#send({ code, assets: Object.fromEntries(contents) });
@@ -66,12 +69,7 @@ export class HandlerProcess {
     try {
       for (this.#send(events); ;) {
         const { value: line, done } = await this.#lines.next();
-        if (done) {
-          throw new InputError(
-            `the code runs for more than ${event_s_max} s without waiting, or uses all memory; ` +
-              'look for an endless loop',
-          );
-        }
+        if (done) throw new InputError(this.#reason_for_end());
         const message = JSON.parse(line);
         if (Array.isArray(message)) return message;
         if (!('question' in message)) throw new InputError(replay_difference(message));
@@ -80,6 +78,13 @@ export class HandlerProcess {
     } finally {
       clearTimeout(timer);
     }
+  }
+
+  #reason_for_end() {
+    if (this.#child.killed)
+      return `the code runs for more than ${event_s_max} s without waiting; look for an endless loop`;
+    const error = this.#log.split('\n').find((line) => /error/i.test(line)) ?? this.#log;
+    return `the handler's process has ended: ${error}`;
   }
 
   stop() {

@@ -26,8 +26,8 @@ if (!netsplitShared.has('http')) {
 function socket_to(listener) {
   const [client, server] = [new Socket(), Object.assign(new Socket(), { listener, encrypted: true })];
   for (const [from, to] of [[client, server], [server, client]]) {
-    from.peer.on_data = (chunk) => void setImmediate(to.peer.send, chunk);
-    from.peer.on_end = () => void setImmediate(to.peer.end);
+    from.peer.on_data = to.peer.send;
+    from.peer.on_end = to.peer.end;
   }
   netsplitShared.get('http').emit('connection', server);
   return client;

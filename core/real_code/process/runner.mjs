@@ -106,11 +106,7 @@ function activate(heap) {
 }
 
 /** Node.js emits this event when it has no work left, not even in its thread pool. */
-const idle = () =>
-  new Promise((resolve) => {
-    process.once('beforeExit', resolve);
-    setImmediate(() => {});
-  });
+const idle = () => new Promise((resolve) => process.once('beforeExit', () => setImmediate(resolve)));
 
 /** @type {(events: string[], evaluate: () => EntryPoints) => Promise<string>} */
 async function respond(events, evaluate) {

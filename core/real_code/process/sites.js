@@ -31,7 +31,9 @@ function enter(mark) {
 /** @type {(mark: Mark, result: any) => unknown} A lazy query starts when other code awaits it. */
 function leave(mark, result) {
   enter(mark);
-  const then = typeof result === 'object' && !isProxy(result) ? result?.then : undefined;
+  // Reading a member of a stub would turn its call into that of a factory.
+  const is_query = typeof result === 'object' && (!isProxy(result) || result[Symbol.toStringTag] === 'PrismaPromise');
+  const then = is_query ? result?.then : undefined;
   if (typeof then !== 'function' || then === Promise.prototype.then) return result;
   /** @type {(this: unknown, ...given: unknown[]) => unknown} */
   function value(...given) {

@@ -28,11 +28,12 @@ export class Socket extends Duplex {
   peer = {
     on_data: (chunk) => this.#choose_server(chunk),
     on_end: () => this.peer.end(),
-    send: (bytes) => void (this.destroyed || this.push(bytes)),
-    reset: () => void this.destroy(Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' })),
-    end: () => void (this.destroyed || this.push(null)),
+    send: (bytes) => this.#receive(bytes),
+    reset: () => void setImmediate(() => this.destroy(Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }))),
+    end: () => this.#receive(null),
   };
   #address = '';
+  #has_ended = false;
 
   constructor() {
     super({ read() {}, allowHalfOpen: false });
@@ -49,6 +50,13 @@ export class Socket extends Duplex {
       if (!this.destroyed) this.emit(event);
     });
     return this;
+  }
+
+  /** @param {Buffer | string | null} bytes  arrive in a turn of the event loop, as real ones do */
+  #receive(bytes) {
+    const has_ended = this.#has_ended;
+    this.#has_ended ||= bytes === null;
+    if (!has_ended) setImmediate(() => this.destroyed || this.push(bytes));
   }
 
   /** @param {Buffer} chunk */

@@ -115,7 +115,8 @@
     if (ending === endings.failure)
       return [kinds.failure, call, `Failure(${literal(fields.code)})`, "", false];
     const is_statement = "connect" in role && "tx" in fields && "isolation" in (role.options ?? {});
-    const transaction = is_statement ? literal(fields.tx) : "";
+    let transaction = is_statement ? literal(fields.tx) : "";
+    if ("_payload" in fields && fields._continues) transaction = fields._connection;
     if (is_statement) delete fields.tx;
     const kind = call > 0 ? kinds.request : kinds.one_way;
     // A user's own part cannot declare its reads, so the names of the built-in ones count.
