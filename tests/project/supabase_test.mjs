@@ -1,94 +1,105 @@
-// The real supabase-js against the simulated PostgREST. No real server is compared: the expected results
-// follow PostgREST's documentation and its source (Error.hs, Response.hs and QueryBuilder.hs).
+// The real supabase-js on the project's own SQL, from the command line. unit/postgrest_test.mjs has
+// the results of single requests.
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { netsplit, printed, write, write_endpoint } from './harness.mjs';
 
-const client = 'import { createClient } from "@supabase/supabase-js"; const db = createClient(process.env.SUPABASE_URL, process.env.KEY);';
-const route = (body) => `${client}\nexport async function POST(request) {\n${body}\nreturn new Response("ok");\n}`;
+const [ada, bob] = [1, 2].map((n) => `00000000-0000-4000-8000-00000000000${n}`);
 
-// Each query, and its status with its data, its count or its error's code.
-const queries = [
-  ['products").insert([{ name: "a", stock: 2 }, { name: "b", stock: 0 }]).select("id, price")', 201, [{ id: 1, price: 1.5 }, { id: 2, price: 1.5 }]],
-  ['products").insert([{ name: "c", stock: 2 }, { name: "d" }])', 400, '23502'],
-  ['products").insert([{ name: "c", price: 2.345 }, { name: "d" }], { defaultToNull: false }).select("price")', 201, [{ price: 2.35 }, { price: 1.5 }]],
-  ['products").insert([{ name: "e" }, { name: "a" }])', 409, '23505'],
-  ['products").insert({ name: "e", price: 100 })', 400, '23514'],
-  ['products").insert({ name: "e", stock: 1.5 })', 400, '22P02'],
-  ['products").select("*", { count: "exact", head: true })', 200, 4],
-  ['products").update({ tags: ["x", "y"], details: { size: { cm: 5 } } }).eq("name", "a")', 204, null],
-  ['products").select("title:name").contains("tags", ["y"]).eq("details->size->>cm", "5")', 200, [{ title: 'a' }]],
-  ['products").select("name").or("stock.gt.1,and(name.ilike.B*,details.is.null)").order("name", { ascending: false })', 200, [{ name: 'b' }, { name: 'a' }]],
-  ['products").select("name").not("name", "in", "(a,b)").neq("name", "c")', 200, [{ name: 'd' }]],
-  ['products").select("name").order("name").range(1, 2)', 200, [{ name: 'b' }, { name: 'c' }]],
-  ['products").select("name").eq("name", "z").single()', 406, 'PGRST116'],
-  ['products").select("name").eq("name", "z").maybeSingle()', 200, null],
-  ['products").update({ stock: 9 }).lt("stock", 2).select().single()', 406, 'PGRST116'],
-  ['products").select("name").eq("stock", 9)', 200, []],
-  ['products").update({ stock: 9 })', 400, '21000'],
-  ['products").upsert({ name: "a", stock: 7 }, { onConflict: "name" }).select("id, stock, tags").single()', 201, { id: 1, stock: 7, tags: ['x', 'y'] }],
-  ['products").upsert({ name: "a", stock: 8 }, { onConflict: "name", ignoreDuplicates: true }).select()', 201, []],
-  ['products").upsert({ name: "a" }, { onConflict: "stock" })', 400, '42P10'],
-  ['orders").insert({ product_id: 77 })', 409, '23503'],
-  ['orders").insert({ product_id: "1", user_id: "u" }).select("state, product:products(name)")', 201, [{ state: 'open', product: { name: 'a' } }]],
-  ['orders").insert({ product_id: 1, user_id: "u" })', 409, '23505'],
-  ['orders").insert({ product_id: 1, user_id: "u", state: "closed", created_at: "2026-01-02 10:00:00+01" }).select("created_at").single()', 201,
-    { created_at: '2026-01-02T09:00:00+00:00' }],
-  ['orders").select("state").order("state", { ascending: false })', 200, [{ state: 'closed' }, { state: 'open' }]],
-  ['products").select("name, orders!inner(state)").eq("orders.state", "open")', 200, [{ name: 'a', orders: [{ state: 'open' }] }]],
-  ['products").delete({ count: "exact" }).in("name", ["a", "x,y"])', 204, 1],
-  ['orders").select()', 200, []],
-  ['seats").upsert({ hall: "h", seat: 1, holder: "u" }).select()', 201, [{ hall: 'h', seat: 1, holder: 'u' }]],
-  ['seats").upsert({ hall: "h", seat: 1, holder: "v" }).select("holder")', 201, [{ holder: 'v' }]],
-  ['seats").upsert([{ hall: "h", seat: 2 }, { hall: "h", seat: 2 }])', 500, '21000'],
-  ['claims").insert({ email: "Ada", day: "2026-01-02T10:00:00Z" }).select("day")', 201, [{ day: '2026-01-02' }]],
-  ['claims").insert({ email: "ada", day: "2026-01-02T11:00:00Z" })', 409, '23505'],
-  ['notes").insert({ id: 5, text: { a: [1] } }).select("text")', 201, [{ text: { a: [1] } }]],
-  ['notes").select("id").eq("id", 5)', 200, [{ id: 5 }]],
-];
+/** Writes the schema, and returns the options of a test that uses it with this key. */
+function options(key, lock = '') {
+  write(
+    'store.sql',
+    `create table products (id int primary key, stock int not null default 1);
+    create table orders (id serial primary key, product_id int references products, user_id uuid default auth.uid());
+    alter table orders enable row level security;
+    create policy own on orders using (user_id = auth.uid());
+    create function buy(product int) returns void language plpgsql as $$ begin
+      if (select stock from products where id = product ${lock}) < 1 then raise 'sold out'; end if;
+      update products set stock = stock - 1 where id = product;
+      insert into orders (product_id) values (product);
+    end $$;`,
+  );
+  return `schema: "./store.sql", env: { SUPABASE_URL: "https://test.supabase.co", KEY: "${key}" },
+    rows: { products: [{ id: 1 }], "auth.users": [{ id: "${ada}", email: "ada@example.com" }] },`;
+}
 
-test('queries have the results and the errors of PostgREST', () => {
-  const file = write_endpoint(route(`for (const query of [${queries.map(([query]) => `() => db.from("${query}`).join(',\n')}]) {
-    const { status, data, count, error } = await query();
-    console.log(JSON.stringify([status, error?.code ?? count ?? data]));
-  }`));
-  const results = printed(file).map((line) => JSON.parse(line));
-  for (const [i, [query, ...expected]] of queries.entries()) assert.deepEqual(results[i], expected, query);
+const route = (body) => `import { createClient } from "@supabase/supabase-js";
+const db = createClient(process.env.SUPABASE_URL, process.env.KEY);
+export async function POST() {
+${body}
+return new Response("ok");
+}`;
+
+// supabase-js warns about old versions of Node.js.
+const output = (file) => printed(file).filter((line) => !line.includes('deprecated'));
+
+test('the value of the key decides the role', () => {
+  const code = route(`await db.from("products").update({ stock: 2 }).eq("id", 1);
+    console.log((await db.from("orders").insert({ product_id: 1 })).status);
+    console.log((await db.auth.admin.getUserById("${ada}")).data.user?.email ?? "nobody");`);
+  const token = `e30.${Buffer.from('{"role":"service_role"}').toString('base64url')}.${'a1'.repeat(16)}`;
+  const results = (key) => output(write_endpoint(code, options(key)));
+  assert.deepEqual(results('sb_secret_test'), ['201', 'ada@example.com']);
+  assert.deepEqual(results('sb_publishable_test'), ['401', 'nobody']);
+  assert.deepEqual(results(`eyJhbGciOiJIUzI1NiJ9${token.slice(3)}`), ['201', 'ada@example.com']);
+  const hidden = route('await db.from("orders").update({ product_id: 1 }).eq("id", 1);');
+  assert.match(
+    netsplit(3, ['verify', write_endpoint(hidden, options('sb_publishable_test'))]),
+    /under row-level security as anon, found no row/,
+  );
+  assert.match(
+    netsplit(3, ['verify', write_endpoint(code, options('test'))]),
+    /write "sb_secret_test"/,
+  );
 });
 
-test('a verdict says what was assumed about each table that the handler uses', () => {
-  write('lib/database.types.ts', `export type Database = { public: { Tables: { visits: {
-    Row: { id: number; page: string; hits: number }; Insert: { id?: number; page: string; hits?: number }; Update: { id?: number }; Relationships: [];
-  } } } };`);
-  const file = write_endpoint(route(`for (const [table, row] of [["seats", { hall: "h", seat: 1, price: 2 }], ["visits", { page: "/" }], ["notes", {}]])
-    await db.from(table).insert(row).throwOnError();`), 'faultModel: {},');
-  const [assumed] = /^Assumed .*/m.exec(netsplit(0, ['verify', file, '--runs', '20']));
-  for (const text of ['the trigger announce on seats does not run', 'seats has a column price', 'visits.hits defaults to 0', 'notes is in no schema'])
-    assert.ok(assumed.includes(text), assumed);
-  assert.doesNotMatch(assumed, /products/);
-});
-
-test('two buyers race for the last item, also inside a procedure, unless it locks the row', () => {
-  const verify = (status, options) => netsplit(status, ['verify', '--runs', '150', write_endpoint(`import { createServerClient } from "@supabase/ssr";
+test('two buyers race for the last item inside a function, unless it locks the row', () => {
+  const code = `import { createServerClient } from "@supabase/ssr";
     import { cookies } from "next/headers";
     export async function POST() {
       const db = createServerClient(process.env.SUPABASE_URL, process.env.KEY, { cookies: { getAll: (await cookies()).getAll, setAll() {} } });
-      const { data: { user } } = await db.auth.getUser();
-      const { error } = await db.rpc("buy", { user_id: user.id });
+      if (!(await db.auth.getUser()).data.user) return new Response(null, { status: 401 });
+      const { error } = await db.rpc("buy", { product: 1 });
       return new Response(error?.message, { status: !error ? 200 : error.code === "P0001" ? 409 : 500 });
-    }`, `requests: [{ user: { id: "ada" } }, { user: { id: "bob" } }], rows: { products: [{ id: 1 }] }, procedures: { async buy({ user_id }, db) {
-      if ((await db.get("products", 1, ${options})).stock < 1) throw new Error("sold out");
-      await db.update("products", 1, { stock: { add: -1 } });
-      await db.insert("orders", { product_id: 1, user_id });
-    } },`)]);
-  assert.match(verify(1, '{}'), /✗ handles_concurrency.*\n +Why: products\.stock is -1, but would be 0[^]*route\.ts:6: db\.rpc\("buy"\): update\("products", 1/);
-  assert.match(verify(0, '{ forUpdate: true }'), /^Done: proved/);
+    }`;
+  const requests = `requests: [{ user: { id: "${ada}" } }, { user: { id: "${bob}" } }],`;
+  const verify = (status, lock) =>
+    netsplit(status, [
+      'verify',
+      '--runs',
+      '150',
+      write_endpoint(code, options('sb_publishable_test', lock) + requests),
+    ]);
+  assert.match(
+    verify(1, ''),
+    /✗ handles_concurrency.*\n +Why: products\.stock is -1, but would be 0[^]*route\.ts:6: db\.rpc\("buy", \{ product: 1 \}\)/,
+  );
+  assert.match(verify(0, 'for update'), /^Done: proved/);
 });
 
-test('what PostgREST would do, but the subset does not, is refused', () => {
-  for (const [code, name] of [
-    ['db.rpc("buy")', 'the SQL of the stored procedure buy'], ['db.from("products").select().textSearch("name", "a")', 'the filter fts'],
-    ['db.from("notes").upsert({ a: 1 }, { onConflict: "a" })', 'an upsert on a without that unique key'],
-  ]) assert.ok(netsplit(3, ['verify', write_endpoint(route(`await ${code};`), '', 'app/[a b]/route.ts')])
-    .startsWith(`Not tested: app/[a b]/route.ts:3: Netsplit does not support ${name}`), code);
+test('single() rolls back a write of two rows', () => {
+  const code = route(`await db.from("products").insert({ id: 2 });
+    const { error } = await db.from("products").update({ stock: 9 }).gt("id", 0).select().single();
+    console.log(error.code, error.details, JSON.stringify((await db.from("products").select("stock")).data));`);
+  assert.deepEqual(output(write_endpoint(code, options('sb_secret_test'))), [
+    'PGRST116 The result contains 2 rows [{"stock":1},{"stock":1}]',
+  ]);
+});
+
+test('a verdict "not tested" names the call and its reason', () => {
+  for (const [call, reason] of [
+    ['db.rpc("sell")', /^Not tested: route\.ts:4: .* the function sell\(\), which the migrations/],
+    ['db.from("products").insert({ sku: 1 })', /the column products\.sku, .* the option schema/],
+    ['db.from("products").update({ stock: 2 }).eq("id", 7).select().single()', /found no row/],
+    ['db.from("products").select().csv()', /does not support the format text\/csv in Supabase/],
+    [
+      'db.from("products").select().eq("id", 7).single()',
+      /db\.from\("products"\)\.select\("\*"\)\.eq\("id", "7"\) in route\.ts:4 found no row/,
+    ],
+  ])
+    assert.match(
+      netsplit(3, ['verify', write_endpoint(route(`await ${call};`), options('sb_secret_test'))]),
+      reason,
+    );
 });

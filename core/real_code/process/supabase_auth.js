@@ -45,9 +45,10 @@ export function session_headers(given) {
 const auth_error = (code, error_code, msg) =>
   Response.json({ code, error_code, msg }, { status: code });
 
-/** @type {import('./network.js').Service} GET /auth/v1/user */
-export async function user_response({ headers }) {
-  const claims = claims_of(headers);
+/** @type {import('./network.js').Service} GET /auth/v1/user or /auth/v1/admin/users/ID */
+export async function user_response(request) {
+  if (request.url.pathname.includes('/admin/')) return stored_user_response(request);
+  const claims = claims_of(request.headers);
   if (claims && 'sub' in claims) return Response.json(claims);
   return auth_error(403, 'bad_jwt', 'invalid JWT: give the request a user in the test file');
 }
@@ -56,8 +57,8 @@ const user_query = `SELECT to_json(one) FROM (SELECT id, aud, role, email, phone
   coalesce(raw_app_meta_data, '{}') AS app_metadata, email_confirmed_at, last_sign_in_at,
   coalesce(raw_user_meta_data, '{}') AS user_metadata FROM auth.users WHERE id::text = $1) one`;
 
-/** @type {import('./network.js').Service} GET /auth/v1/admin/users/ID */
-export async function admin_user_response({ url, headers, site }) {
+/** @type {import('./network.js').Service} */
+async function stored_user_response({ url, headers, site }) {
   if ((claims_of(headers)?.role ?? 'service_role') !== 'service_role')
     return auth_error(403, 'not_admin', 'User not allowed');
   const id = url.pathname.slice(url.pathname.lastIndexOf('/') + 1);

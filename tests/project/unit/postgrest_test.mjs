@@ -1,23 +1,18 @@
 // Runs the real client's requests through the translator on a private PostgreSQL. The expected
 // results follow PostgREST's documentation and source; no real PostgREST server is compared.
-import assert from "node:assert/strict";
-import { createRequire } from "node:module";
-import test from "node:test";
-import { Rejection } from "../../../core/real_code/process/postgrest/query.js";
-import {
-  error_response,
-  response_of,
-} from "../../../core/real_code/process/postgrest/response.js";
-import { translate } from "../../../core/real_code/process/postgrest/translate.js";
-import { read_catalog } from "../../../core/real_code/servers/catalog.mjs";
-import { start_postgres } from "../../../core/real_code/servers/postgres_server.mjs";
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+import test from 'node:test';
+import { Rejection } from '../../../core/real_code/process/postgrest/query.js';
+import { error_response, response_of } from '../../../core/real_code/process/postgrest/response.js';
+import { translate } from '../../../core/real_code/process/postgrest/translate.js';
+import { read_catalog } from '../../../core/real_code/servers/catalog.mjs';
+import { start_postgres } from '../../../core/real_code/servers/postgres_server.mjs';
 
-const require = createRequire(
-  new URL("../../../core/real_code/package.json", import.meta.url),
+const require = createRequire(new URL('../../../core/real_code/package.json', import.meta.url));
+const { PostgrestClient } = createRequire(new URL('../shop/package.json', import.meta.url))(
+  '@supabase/postgrest-js',
 );
-const { PostgrestClient } = createRequire(
-  new URL("../shop/package.json", import.meta.url),
-)("@supabase/postgrest-js");
 
 const schema = `
   set search_path = public;
@@ -50,10 +45,10 @@ test.after(() => postgres.stop());
 await postgres.admin.query(schema);
 const catalog = await read_catalog(postgres.admin, null);
 
-const as_text = { rowMode: "array", types: { getTypeParser: () => String } };
+const as_text = { rowMode: 'array', types: { getTypeParser: () => String } };
 
-function client(claims = { role: "netsplit" }) {
-  async function fetch(url, { method, headers, body = "" }) {
+function client(claims = { role: 'netsplit' }) {
+  async function fetch(url, { method, headers, body = '' }) {
     try {
       const request = {
         method,
@@ -62,29 +57,23 @@ function client(claims = { role: "netsplit" }) {
         body,
       };
       const translation = translate(catalog, request, claims);
-      const reply = await postgres.admin
-        .query({ text: translation.sql, ...as_text })
-        .then(
-          (results) => ({ results }),
-          (error) => ({ results: [], error }),
-        );
+      const reply = await postgres.admin.query({ text: translation.sql, ...as_text }).then(
+        (results) => ({ results }),
+        (error) => ({ results: [], error }),
+      );
       return response_of(translation, method, reply);
     } catch (error) {
-      if (error instanceof Rejection)
-        return error_response(error.status, error);
-      return Response.json(
-        { code: error.message, unknown: error.unknown },
-        { status: 599 },
-      );
+      if (error instanceof Rejection) return error_response(error.status, error);
+      return Response.json({ code: error.message, unknown: error.unknown }, { status: 599 });
     }
   }
-  return new PostgrestClient("https://test.supabase.co/rest/v1", { fetch });
+  return new PostgrestClient('https://test.supabase.co/rest/v1', { fetch });
 }
 
 const db = client();
-const products = () => db.from("products");
-const names = () => products().select("name");
-const [a, b] = [{ name: "a" }, { name: "b" }];
+const products = () => db.from('products');
+const names = () => products().select('name');
+const [a, b] = [{ name: 'a' }, { name: 'b' }];
 
 /** Each case is a query, its status, and its error's code, its count or its data. */
 async function check(cases) {
@@ -140,15 +129,10 @@ test('a write takes effect wholly or not at all', () => check([
 ]));
 
 test('the text "now" is the simulated time', async () => {
-  const [{ now }] = (await postgres.admin.query("select to_json(now()) as now"))
-    .rows;
+  const [{ now }] = (await postgres.admin.query('select to_json(now()) as now')).rows;
   await check([
-    [
-      products().update({ seen: "now()" }).eq("id", 1).select("seen"),
-      200,
-      [{ seen: now }],
-    ],
-    [names().eq("seen", "now"), 200, [a]],
+    [products().update({ seen: 'now()' }).eq('id', 1).select('seen'), 200, [{ seen: now }]],
+    [names().eq('seen', 'now'), 200, [a]],
   ]);
 });
 
@@ -168,12 +152,12 @@ test('a function is chosen by its arguments, and keeps its error', async () => {
   assert.deepEqual({ ...error }, { code: 'P0001', message: 'no', details: 'why', hint: 'how' });
 });
 
-test("row-level security applies to the role and the claims", () => {
-  const ada = client({ role: "anon", sub: "ada" });
+test('row-level security applies to the role and the claims', () => {
+  const ada = client({ role: 'anon', sub: 'ada' });
   return check([
-    [ada.from("orders").select("buyer"), 200, [{ buyer: "ada" }]],
-    [ada.from("orders").insert({ buyer: "bob" }), 201, null],
-    [ada.from("orders").insert({ buyer: "bob" }).select(), 401, "42501"],
+    [ada.from('orders').select('buyer'), 200, [{ buyer: 'ada' }]],
+    [ada.from('orders').insert({ buyer: 'bob' }), 201, null],
+    [ada.from('orders').insert({ buyer: 'bob' }).select(), 401, '42501'],
   ]);
 });
 

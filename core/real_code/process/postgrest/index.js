@@ -48,10 +48,11 @@ function shown_call(request) {
 
 /** @type {(request: Outgoing) => Promise<Response>} */
 async function run(request) {
-  const catalog = project.catalog ?? { tables: [], functions: [] };
+  /** @type {import('../../servers/catalog.mjs').Catalog} */
+  const catalog = project.catalog;
   const claims = claims_of(request.headers);
   const translation = translate(catalog, request, claims ?? { role: 'service_role' });
-  const { sql, verb, table } = translation;
+  const { sql, verb, table, role } = translation;
   // Supabase's own tables of storage always have row-level security.
   const tables = catalog.tables.filter((one) => one.schema !== 'storage' || one.label === table);
   if (!claims && tables.some((one) => one.has_row_security))
@@ -60,20 +61,26 @@ async function run(request) {
       'in env, write "sb_secret_test" for the service key or "sb_publishable_test" for the anon key',
       request.site,
     );
-  const report = host.request?.report;
-  const earlier_error = report?.error;
+  const { site, text } = shown_call(request);
   const connection = new Connection();
-  try {
-    const reply = await connection.query(
+  const reply = await connection
+    .query(
       { sql, is_one_request: true },
-      { ...shown_call(request), summarise: (reply) => ({ verb, table, count: row_count(reply) }) },
-    );
-    // Handlers use single() to ask whether a row exists, so its failure explains nothing.
-    if (report && reply.error?.code === 'PG116') report.error = earlier_error;
-    return response_of(translation, request.method, reply);
-  } finally {
-    connection.close();
+      { site, text, summarise: (reply) => ({ verb, table, count: row_count(reply) }) },
+    )
+    .finally(() => connection.close());
+  const report = host.request?.report;
+  const call = `${site.callee}(${text})${site.place && ` in ${site.place}`}`;
+  // If single() has rolled back a write of no row, the missing row is the better explanation.
+  if (report && reply.error?.code === 'PG116' && row_count(reply) === 0) {
+    report.rejections = report.rejections.filter((one) => !one.startsWith(call));
+    report.misses.push({ table: table ?? '', text: call });
   }
+  const miss = report?.misses.find((one) => one.text === call);
+  const has_policies = tables.some((one) => one.label === table && one.has_row_security);
+  if (miss && has_policies && role !== 'service_role')
+    miss.text += `, under row-level security as ${role},`;
+  return response_of(translation, request.method, reply);
 }
 
 /** @type {import('../network.js').Service} */

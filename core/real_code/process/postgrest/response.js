@@ -3,8 +3,8 @@
 
 import { not_single } from './translate.js';
 
-/** @typedef {{ code: string, message: string, detail?: string, hint?: string }} SqlError */
-/** @typedef {{ results: { rows: (string | null)[][] }[], error?: SqlError }} Reply */
+/** @typedef {{ code?: string, message?: string, detail?: string, hint?: string }} SqlError */
+/** @typedef {import('../../servers/postgres_steps.mjs').Reply} Reply */
 /** @typedef {import('./translate.js').Translation} Translation */
 
 /** @type {[RegExp, number][]} By SQLSTATE. The first match counts, and the default is 400. */
@@ -25,7 +25,7 @@ export const error_response = (status, { code, message, detail, hint }) =>
 
 /** @type {(error: SqlError, role: string) => Response} */
 function sql_error_response(error, role) {
-  const { code, message, detail = '' } = error;
+  const { code = '', message = '', detail = '' } = error;
   if (code === 'PGRST') {
     try {
       const [stated, { status, headers }] = [JSON.parse(message), JSON.parse(detail)];
@@ -57,7 +57,8 @@ export function response_of(translation, method, reply) {
     const detail = `The result contains ${count} rows`;
     return error_response(406, { code: 'PGRST116', message: not_single, detail });
   }
-  const [, body, all, merged, own_status, own_headers] = reply.results[1].rows[0];
+  const body = reply.results.at(-1)?.rows[0][0];
+  const [, all, merged, own_status, own_headers] = reply.results[1].rows[0];
   const total = Number(all ?? count);
   if (all !== null && offset > total) {
     const detail = `An offset of ${offset} was requested, but there are only ${total} rows.`;

@@ -261,7 +261,10 @@ export function select_sql(context, source, from, conditions = []) {
   const { query, alias } = source;
   const columns = query.columns.map(({ field, alias, cast }) => {
     const value = cast ? `CAST(${field_sql(source, field)} AS ${cast})` : field_sql(source, field);
-    const key = field.path.map(({ key }) => key).findLast((key) => typeof key === 'string');
+    const key = field.path
+      .map(({ key }) => key)
+      .filter((key) => typeof key === 'string')
+      .pop();
     return field.name === '*' ? value : `${value} AS ${quoted(alias ?? key ?? field.name)}`;
   });
   const embedded = query.embedded.map((one, index) => embedding(context, source, one, index));

@@ -1,6 +1,7 @@
 // Translates a request to PostgREST into the SQL of one transaction, as a pure function of the
-// catalog. It follows PostgREST 14 with the settings of Supabase. Its statement returns one row:
-// the number of rows, the body, the total without the limit, and what a function has set.
+// catalog. It follows PostgREST 14 with the settings of Supabase. The first statement sets the
+// role. The second does the work, and returns the number of rows, their total without the limit,
+// and what a function has set. The last returns the body or the count, which a finding shows.
 
 import { is_argument, names_in, parse_query, Rejection, unsupported } from './query.js';
 import {
@@ -174,8 +175,9 @@ function call_action(context, request) {
   const { method, url, body } = request;
   const has_body = method === 'POST';
   if (!has_body && method !== 'GET' && method !== 'HEAD') unsupported(`${method} of a function`);
-  const in_url = [...url.searchParams].filter((one) => !has_body && is_argument(...one));
-  const others = [...url.searchParams].filter((one) => has_body || !is_argument(...one));
+  const parameters = [...url.searchParams];
+  const in_url = parameters.filter(([key, value]) => !has_body && is_argument(key, value));
+  const others = parameters.filter((one) => !in_url.includes(one));
   const query = parse_query(path_of(request).slice('rpc/'.length), others);
   const given = has_body ? parsed_body(body || '{}') : Object.fromEntries(in_url);
   /** @type {Row} */
@@ -274,11 +276,12 @@ export function translate(catalog, request, claims) {
     is_single || called?.returns_set === false
       ? `coalesce(${list} -> 0, 'null')`
       : `coalesce(${list}, '[]')`;
+  const body = format.includes('nulls=stripped') ? `json_strip_nulls(${json})` : json;
   const outputs = [
     `set_config('pgrst.count', count(*)::text, true)`,
-    has_rows ? (format.includes('nulls=stripped') ? `json_strip_nulls(${json})` : json) : 'NULL',
     total,
     ...['pgrst.merged', 'response.status', 'response.headers'].map(setting),
+    `set_config('pgrst.body', (${has_body ? body : "'null'"})::text, true) <> ''`,
   ];
   const statements = [
     setup_sql(request, schema, claims, is_read_only),
@@ -296,6 +299,8 @@ export function translate(catalog, request, claims) {
     const message = 'Query result exceeds max-affected preference constraint';
     statements.push(count_check(`> ${affected_max}`, 'PG124', message, 'The query affects'));
   }
+  const last = has_rows ? `${setting('pgrst.body')} AS data` : `${setting('pgrst.count')} AS count`;
+  statements.push(`SELECT ${last}`);
   const [table, offset] = [source.table?.label, source.query.offset ?? 0];
   return {
     sql: statements.join('; '),
