@@ -18,6 +18,28 @@ import { bulk, read_frame, readable } from './resp.js';
 const ok = '+OK\r\n';
 const version = '7.0.0';
 
+/** @type {Map<string, (Site | undefined)[]>} By command. The first site is that of the latest one sent. */
+const sites = new Map();
+
+/** @param {unknown} name  a client may send EVAL instead of EVALSHA */
+function sites_of(name) {
+  const key = String(name).toUpperCase().replace('SHA', '');
+  if (!sites.has(key)) sites.set(key, [undefined]);
+  return /** @type {(Site | undefined)[]} */ (sites.get(key));
+}
+
+// A client writes a command later than it is called, so project/redis_clients.mjs reports the call.
+Object.assign(globalThis, {
+  netsplitRedisCall: (/** @type {unknown} */ name) => sites_of(name).push(current_site()),
+});
+
+/** @param {string} name  A client's own retry gets the site of the first attempt. */
+function take_site(name) {
+  const queue = sites_of(name);
+  if (queue.length > 1) queue.shift();
+  return queue[0] ?? current_site();
+}
+
 /** @param {string[]} words  as a finding shows them; a script is shown on one line */
 const shown_words = (words) =>
   words.map((word) =>
@@ -38,10 +60,11 @@ export async function call_redis(request, site) {
   const text = watched
     ? commands.map((words) => words.map(readable).join(' ')).join('; ')
     : shown_words(commands[0].slice(1)).join(', ');
+  const callee = site?.callee.toLowerCase().endsWith(`.${name}`) ? site.callee : `redis.${name}`;
   const report = host.request?.report;
   const { result, failure } = await call_part(
     { to: 'redis', message: 'Execute', fields: {}, payload: { ...request, now_ms: host.now_ms } },
-    site ?? { offset: 0, place: '', callee: `redis.${name}` },
+    { offset: 0, place: '', ...site, callee },
     text,
   );
   if (failure) throw Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });
@@ -115,19 +138,19 @@ export function serve_redis(peer) {
   peer.on_end = () => void previous.then(() => close_with(() => peer.end()));
   peer.on_data = (chunk) => {
     input += chunk.toString('latin1');
-    const site = current_site();
-    /** @type {string[][]} */
+    /** @type {[string[], Site | undefined][]} */
     const commands = [];
     for (let frame; (frame = read_frame(input)); input = input.slice(frame.text.length)) {
-      commands.push([frame.value[0].toUpperCase(), ...frame.value.slice(1)]);
+      const [name, ...given] = frame.value;
+      commands.push([[name.toUpperCase(), ...given], take_site(name)]);
     }
     // Redis sends the replies to a pipeline together, so a client that loses them repeats all of it.
     previous = previous
       .then(async () => {
         let replies = '';
-        for (const words of commands) if (is_open) replies += await session.reply(words, site);
+        for (const command of commands) if (is_open) replies += await session.reply(...command);
         if (is_open && replies) peer.send(Buffer.from(replies, 'latin1'));
-        if (commands.some(([name]) => name === 'QUIT')) close_with(() => peer.end());
+        if (commands.some(([[name]]) => name === 'QUIT')) close_with(() => peer.end());
       })
       .catch(() => close_with(() => peer.reset()));
   };

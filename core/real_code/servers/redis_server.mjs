@@ -35,7 +35,8 @@ const needs_prelude =
   /^(P?(SETEX|EXPIRE(AT|TIME)?|TTL)|SET|GETEX|TIME|XADD|S?SCAN|KEYS|RANDOMKEY|S(POP|RANDMEMBER|MEMBERS|UNION|INTER|DIFF))$/;
 // These would change the connection that all steps share, and no permission stops them.
 const changes_connection = /^(AUTH|HELLO|RESET|QUIT|SELECT|MULTI|EXEC|DISCARD|WATCH)$/;
-const is_unavailable = /^-(NOPERM|ERR.*(unknown (redis |sub)?command|command not allowed))/im;
+const is_unavailable =
+  /^-(NOPERM|ERR.*(unknown (redis |sub)?command|command( '.*')? not allowed))/im;
 const claims_max = 4;
 
 /** @type {(id: string) => string} */
@@ -208,11 +209,8 @@ async function step(redis, state, { commands, watched, database, protocol, now_m
   );
   const outcome = await run(keys);
   const reply = watched ? outcome.reply : outcome.reply.items[0];
-  if (outcome.denied || is_unavailable.test(reply.text)) {
-    return refusing(
-      `${outcome.denied?.toUpperCase().replace('|', ' ') ?? 'that is called'} in a script`,
-    );
-  }
+  if (outcome.denied) return refusing(`${outcome.denied.toUpperCase()} in a script`);
+  if (is_unavailable.test(reply.text)) return refusing(`${names} that calls an unknown command`);
   const may_block = /^B[LRZ]/.test(names) || (names === 'XREAD' && /,BLOCK,/i.test(`${commands}`));
   if (may_block && !watched && reply.value === null) return refusing(`${names} that has to wait`);
 

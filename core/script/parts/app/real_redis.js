@@ -57,7 +57,7 @@ export class RealRedis extends Part {
   }
 
   /** @type {string} */
-  _state = this.options.initial;
+  state = this.options.initial;
   /** @type {string[]} */
   _former = [];
   _has_expired_key = false;
@@ -72,9 +72,9 @@ export class RealRedis extends Part {
       summary = null,
       changes = [],
       no_proof,
-    } = { ...ask("redis", { state: this._state, request }) };
+    } = { ...ask("redis", { state: this.state, request }) };
     if (no_proof) withhold_proof(no_proof);
-    this._state = state;
+    this.state = state;
     for (const { before, after, has_new_ttl } of changes) {
       for (const [old, value] of overwritten(before, after))
         this._former = with_replaced_words(this._former, old, value);
@@ -88,7 +88,7 @@ export class RealRedis extends Part {
 
   /** @type {OnRequest} */
   ExpireAll(ctx) {
-    for (const { id: key } of keys_of(this._state).filter(({ ttl_ms }) => ttl_ms)) {
+    for (const { id: key } of keys_of(this.state).filter(({ ttl_ms }) => ttl_ms)) {
       ctx.cancel("expiry", { key });
       this.expiry(ctx, { key });
     }
@@ -97,14 +97,14 @@ export class RealRedis extends Part {
 
   /** @type {On<{ key: string }>} */
   expiry(ctx, { key }) {
-    this._state = ask("redis", { state: this._state, expire: key }).state;
+    this.state = ask("redis", { state: this.state, expire: key }).state;
     this._has_expired_key = true;
   }
 
   // A run ends only after all keys have expired, so their last values are compared. No code can
   // release its lock after a crash, so a lock that has expired instead is no difference.
   records() {
-    return keys_of(this._state).flatMap((key) =>
+    return keys_of(this.state).flatMap((key) =>
       compared_values(key).map((value) => ({
         id: key.id,
         value,
@@ -116,7 +116,7 @@ export class RealRedis extends Part {
 
   /** @type {typeof Part.publicState} */
   static publicState(redis) {
-    const keys = keys_of(redis._state).filter(({ has_expired }) => !has_expired);
+    const keys = keys_of(redis.state).filter(({ has_expired }) => !has_expired);
     return { entries: new Map(keys.map((key) => [key.id, value_of(key)])) };
   }
 
