@@ -45,5 +45,6 @@ export async function incoming_request(number, active) {
   const own_headers = typeof given.headers === 'function' ? await given.headers(body) : given.headers;
   for (const [header, value] of Object.entries(own_headers ?? {})) headers.set(header, String(value));
   Object.assign(active, { headers, user: given.user });
-  return { route, method, url: `https://example.com${path}`, headers, body, params: given.params ?? {}, export: name, arguments: given.arguments, user: given.user };
+  const params = test.trial?.watch(body, given.params ?? {}) ?? given.params ?? {};
+  return { route, method, url: `https://example.com${path}`, headers, body, params, export: name, arguments: given.arguments, user: given.user };
 }

@@ -2,6 +2,7 @@
 // or an API route of the pages router of Next.js.
 
 import { exchange } from './node_http.js';
+import { test } from './replacements.js';
 
 /** @typedef {import('./incoming.js').Incoming} Incoming */
 
@@ -43,6 +44,7 @@ export const call_node_handler = (handler, incoming, module, express) => new Pro
       : resolve({ status: error?.status ?? 404, body: error?.message ?? `no route matches ${request.method} ${request.url}; check path in the test file` });
     try {
       if (!express && !handler.listen) add_next_helpers(request, response, incoming, module.config);
+      test.trial?.watch_node_request(request);
       await app(Object.assign(request, { user: incoming.user }), response, fall_through);
     } catch (error) {
       reject(error);

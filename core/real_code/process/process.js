@@ -92,6 +92,7 @@ export const uncaught = (error) => console.error(error);
 export const dispose = dispose_storages;
 
 export function finish() {
+  test.trial?.finish();
   if (host.refusal !== null) return JSON.stringify([{ refusal: masked(host.refusal).replace(/\s+/g, ' ') }]);
   for (const { request, id, status, body } of responses.splice(0)) {
     const { report } = request;

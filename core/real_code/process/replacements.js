@@ -6,7 +6,7 @@ import { database_advice, database_of } from './databases.js';
 import { call_notes, call_part, current_site, host, refuse, scoped_key, shown, with_others_unsupported } from './host.js';
 import { masked } from './secrets.js';
 
-/** @type {{ options: Record<string, any> }} */
+/** @type {{ options: Record<string, any>, trial?: Record<string, Function> }} See trial.js. */
 export const test = { options: {} };
 
 /** @param {Record<string, any>} options */

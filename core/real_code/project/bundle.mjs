@@ -18,6 +18,7 @@ import { database_of } from '../process/databases.js';
  * @property {string} [test_file]
  * @property {string[]} replaced  the modules that the test file replaces
  * @property {RegExp} [skipped]  packages that need not be installed, because the bundle will not run
+ * @property {typeof import('../test_file/probes.mjs').with_probes} [instrument]  for the trials of `new`
  */
 /** @typedef {{ name: string, source: string, chains: import('./call_sites.mjs').Chain[] }} OwnFile */
 /**
@@ -76,7 +77,7 @@ function provide_project(build, { root, routes, test_file }) {
 }
 
 /** @type {(build: any, tools: import('./tools.mjs').Tools, project: Project, files: OwnFile[]) => void} */
-function load_own_files(build, tools, { root, test_file }, files) {
+function load_own_files(build, tools, { root, test_file, instrument }, files) {
   build.onLoad({ filter: /./, namespace: 'file' }, (/** @type {any} */ { path }) => {
     if (is_library(path)) return undefined;
     files_read.add(path);
@@ -84,7 +85,7 @@ function load_own_files(build, tools, { root, test_file }, files) {
     const [name, source] = [relative_path(root, path), read_source(path)];
     const { code, chains } = with_call_sites(tools, name, source);
     files.push({ name, source, chains });
-    return { contents: code, loader: 'default' };
+    return { contents: instrument?.(tools, name, code) ?? code, loader: 'default' };
   });
 }
 

@@ -15,7 +15,7 @@ import { InputError } from './input.mjs';
 /**
  * @typedef {object} Database  of a test
  * @property {string} route
- * @property {string} [path]  from the option schema
+ * @property {string | string[]} [path]  from the option schema
  * @property {PrismaSchema | null} prisma_schema
  * @property {boolean} uses_supabase
  * @property {Record<string, unknown>} rows

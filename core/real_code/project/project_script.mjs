@@ -72,8 +72,9 @@ export async function open_project(tools, file, design) {
   const options = await options_in(tools, file);
   const { routes, targets } = await in_file(file, () => (check_options(options), targets_of(options, file)));
   const root = project_root(routes[0]);
-  const path = options.schema && resolve(dirname(file), options.schema);
-  const found_schema = read_prisma_schema(tools, root, path, options.assumePostgres);
+  const paths = [options.schema ?? []].flat().map((one) => resolve(dirname(file), one));
+  const path = paths.length > 1 ? paths : paths[0];
+  const found_schema = read_prisma_schema(tools, root, paths[0], options.assumePostgres);
   const is_from_stripe = options.events?.[0].body === undefined && !options.requests;
   const stripe = await in_file(file, () => stripe_history(is_from_stripe ? options.events : [], options.objects));
   const replaced = Object.keys(options.replace ?? {});

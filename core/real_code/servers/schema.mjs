@@ -22,6 +22,9 @@ import { with_simulated_clock } from './sql_text.mjs';
  * @property {string[]} assumptions
  */
 
+/** `new` begins a file of tables that the migrations lack with this line. */
+export const guess_marker = '-- TODO: this schema is a guess.';
+
 const omitted_extensions = ['pg_graphql', 'pg_stat_statements', 'supabase_vault', 'pgsodium']
   .concat('pgjwt', 'pg_cron', 'pg_net', 'pgaudit', 'pgtap', 'plpgsql_check', 'hypopg')
   .concat('index_advisor');
@@ -193,18 +196,18 @@ async function missing_unique_keys(admin, schema) {
 /**
  * @param {Tools} tools
  * @param {import('./postgres_server.mjs').Postgres} postgres
- * @param {{ route: string, path?: string, prisma_schema?: PrismaSchema | null, uses_supabase?: boolean }} project
+ * @param {{ route: string, path?: string | string[], prisma_schema?: PrismaSchema | null, uses_supabase?: boolean }} project
  *   `path` is the option schema, resolved
  * @returns {Promise<{ files: string[], assumptions: string[] }>} the files' paths are absolute
  */
 export async function create_schema(tools, postgres, { route, path, ...project }) {
-  const names_prisma = path !== undefined && migrations.is_prisma_schema(path);
+  const names_prisma = typeof path === 'string' && migrations.is_prisma_schema(path);
   const prisma = names_prisma
     ? (project.prisma_schema ?? read_prisma_schema(tools, project_root(route), path))
     : project.prisma_schema;
   /** @type {Migration[]} */
   let found = [];
-  if (path && !names_prisma) found = migrations.named_migrations(path);
+  if (path && !names_prisma) found = [path].flat().flatMap(migrations.named_migrations);
   else if (!prisma) found = migrations.find_migrations(tools, route);
   else if (prisma.provider === 'postgresql')
     found = migrations.prisma_migrations(tools, route, prisma.folder);
@@ -216,6 +219,8 @@ export async function create_schema(tools, postgres, { route, path, ...project }
   }
   const owner = await postgres.connect();
   const assumptions = path ? [] : migrations.unapplied_files(route, found);
+  for (const { file } of found.filter(({ sql }) => sql.startsWith(guess_marker)))
+    assumptions.push(`the schema in ${relative_path('', file)} is a guess, without your real keys`);
   const session = { admin, owner, added_roles: new Set(), assumptions };
   try {
     await owner.query('SET seed TO -0.7109');

@@ -106,11 +106,14 @@ export function with_pauses(body, language) {
   return edited(body, edits);
 }
 
-/** @type {(sql: string) => string[]} The kind of each statement, such as "SelectStmt". */
-export function statement_kinds(sql) {
+/** @type {(sql: string) => { stmt: object }[]} */
+export function parsed_sql(sql) {
   try {
-    return parser.parseSync(sql).stmts.map((/** @type {any} */ { stmt }) => Object.keys(stmt)[0]);
+    return parser.parseSync(sql).stmts;
   } catch {
     return []; // the server reports the error
   }
 }
+
+/** @type {(sql: string) => string[]} The kind of each statement, such as "SelectStmt". */
+export const statement_kinds = (sql) => parsed_sql(sql).map(({ stmt }) => Object.keys(stmt)[0]);

@@ -59,7 +59,10 @@ const templates = {
   refund: () => ({ id: 're_1', status: 'succeeded', amount: 1000, currency: 'usd', charge: 'ch_1', payment_intent: 'pi_1' }),
   customer: () => ({ id: 'cus_1', email, name: 'Customer' }),
   product: () => ({ id: 'prod_1', name: 'Product', active: true, description: null }),
+  price: () => price_of('price_1'),
 };
+
+export const stripe_kinds = Object.keys(templates);
 
 /** @type {(amount: number) => Record<string, StripeObject>} What an event says about its object, unless the test does. */
 const changes_by_type = (amount) => ({
@@ -90,9 +93,9 @@ export const links = {
 /** @param {string} type */
 export const kind_of = (type) => type.replace(/\.\w+$/, '').replace(/^(customer|charge)\./, '');
 
-/** @type {(kind: string, changes: StripeObject) => StripeObject} */
-function object_of(kind, { price = 'price_1', ...changes }) {
-  const template = templates[kind]?.(price_of(price), changes.id, changes.amount ?? 1000) ?? { id: `${kind}_1` };
+/** @type {(kind: string, changes: StripeObject, all?: Map<string, [string, StripeObject]>) => StripeObject} */
+function object_of(kind, { price = 'price_1', ...changes }, all) {
+  const template = templates[kind]?.({ ...price_of(price), ...all?.get(price)?.[1] }, changes.id, changes.amount ?? 1000) ?? { id: `${kind}_1` };
   return { object: kind, created: start_s, livemode: false, metadata: {}, ...template, ...changes };
 }
 
@@ -101,7 +104,7 @@ function object_of(kind, { price = 'price_1', ...changes }) {
  * @returns {Record<string, StripeObject>}
  */
 function state_of(changes) {
-  const objects = [...changes].map(([id, [kind, fields]]) => object_of(kind, { ...fields, id }));
+  const objects = [...changes].map(([id, [kind, fields]]) => object_of(kind, { ...fields, id }, changes));
   const prices = [...changes.values()].map(([, { price = 'price_1' }]) => price_of(price));
   const state = Object.fromEntries([...prices, ...objects].map((object) => [object.id, object]));
   // An invoice has a copy of its subscription's metadata, but a subscription has none of its session's.
@@ -114,7 +117,7 @@ function state_of(changes) {
 }
 
 /**
- * @param {any[]} given_events  types, or { type, object, sameSecond, about }
+ * @param {any[]} given_events  types, or { type, object, account, sameSecond, about }
  * @param {Record<string, StripeObject>} [initial]  the fields of each kind of object
  */
 export function stripe_history(given_events, initial = {}) {
@@ -123,7 +126,7 @@ export function stripe_history(given_events, initial = {}) {
   const first_id = (/** @type {string} */ kind) => object_of(kind, initial[kind] ?? {}).id;
   const listed = given_events.map((given) => typeof given === 'string' ? { type: given } : given ?? {});
   for (const event of listed) {
-    check_keys('an event', event, ['type', 'object', 'sameSecond', 'about']);
+    check_keys('an event', event, ['type', 'object', 'account', 'sameSecond', 'about']);
     if (!/^\w+(\.\w+)+$/.test(event.type)) throw new InputError(`${JSON.stringify(event.type)} is not the type of an event, such as "invoice.paid"`);
   }
   check_keys('objects', initial, [...new Set([...Object.keys(templates), ...listed.map(({ type }) => kind_of(type))])]);
@@ -132,7 +135,7 @@ export function stripe_history(given_events, initial = {}) {
   /** @type {Record<string, StripeObject>[]} */
   const states = [];
   let created = start_s;
-  const events = listed.map(({ type, object = {}, sameSecond }, i) => {
+  const events = listed.map(({ type, object = {}, account, sameSecond }, i) => {
     const kind = kind_of(type);
     const { id = first_id(kind), ...fields } = { ...changes_by_type(object.amount ?? initial[kind]?.amount ?? 1000)[type], ...object };
     const before = state_of(changes)[id] ?? {};
@@ -145,7 +148,7 @@ export function stripe_history(given_events, initial = {}) {
     const previous = Object.entries(before).filter(([name, value]) => value !== line_items && JSON.stringify(value) !== JSON.stringify(states[i][id][name]));
     const data = { object: sent, ...type.endsWith('.updated') && { previous_attributes: Object.fromEntries(previous) } };
     // The ids say nothing about the order of the events.
-    return { id: `evt_${(7 * i + 5) % 13}`, object: 'event', type, created, data, livemode: false, pending_webhooks: 1, request: { id: null, idempotency_key: null } };
+    return { id: `evt_${(7 * i + 5) % 13}`, object: 'event', type, account, created, data, livemode: false, pending_webhooks: 1, request: { id: null, idempotency_key: null } };
   });
   if (events.length === 0) states.push(state_of(changes));
   const summaries = states.map((state) => Object.fromEntries(Object.values(state).map(({ id, status, items }) =>

@@ -109,6 +109,7 @@ export function check_options({ kind, ...options }) {
     'isolation must be "read committed", "repeatable read" or "serializable"');
   for (const route of Object.keys(responses))
     require(/^[A-Z]+ (\/v1\/|https?:\/\/)[^?]*$/.test(route), `responses has "${route}": expected a method and an address without a query, such as "POST https://api.example.com/orders"`);
+  require([options.schema ?? []].flat().every((path) => typeof path === 'string'), 'schema must be a path, or a list of paths');
   require(['fresh', 'long-lived'].includes(process), 'process must be "fresh" or "long-lived"');
   require(Number.isInteger(irregularities) && irregularities >= 0, 'irregularities must be a count, such as 2');
 }
