@@ -1,26 +1,23 @@
-// Guesses the Stripe events of a test, and their objects, from the text of the project's code.
+// Orders the types of Stripe's events that a handler names as one customer would cause them.
 
-import { all_of, compared_text, names_in, value_named } from './guessed_values.mjs';
-import { literal } from './source_text.mjs';
 import { kind_of, purchase_events } from './stripe_model.mjs';
 
-const event_type = /"((?:checkout\.session|customer(?:\.subscription)?|invoice|payment_intent|charge(?:\.dispute)?|refund|setup_intent|payment_method|account|price|product|transfer|payout)\.[a-z_]+)"/g;
-// The order in which a customer causes the events. Other types come before the last two.
-const later_events = ['invoice.payment_failed', 'customer.subscription.updated', 'charge.refunded', 'customer.subscription.deleted'];
-// These cannot follow a successful payment of the same object.
-const failed_purchase = /\.(expired|async_payment_failed|canceled)$|^payment_intent\.payment_failed$/;
+/** @typedef {import('./source_text.mjs').Item} Item */
 
-/** @type {(code: string, env: Record<string, string>) => string[]} */
-function event_lines(code, env) {
-  const rank = (/** @type {string} */ type) => purchase_events.includes(type) ? purchase_events.indexOf(type)
-    : failed_purchase.test(type) ? -1 : 100 + (later_events.includes(type) ? later_events.indexOf(type) : 1.5);
-  const types = all_of(code, event_type).sort((a, b) => rank(a) - rank(b));
-  if (types.length === 0) return ['"checkout.session.completed",  // TODO: list the events that the handler acts on'];
-  const change = Object.values(env).includes('price_2') ? { price: 'price_2' } : { status: 'past_due' };
-  return types.map((type) => type === 'customer.subscription.updated' ? `${literal({ type, object: change })},`
-    : failed_purchase.test(type) && types.some((other) => purchase_events.includes(other))
-      ? `// "${type}",  // TODO: add this if a customer can try again after it` : `"${type}",`);
-}
+export const event_type =
+  /^(checkout\.session|customer(\.subscription)?|invoice|payment_intent|charge(\.dispute)?|refund|setup_intent|payment_method|account|price|product|transfer|payout)\.[a-z_]+$/;
+// Other types come before the last two.
+const later_events = [
+  'invoice.payment_failed',
+  'customer.subscription.updated',
+  'charge.refunded',
+  'customer.subscription.deleted',
+];
+// These cannot follow a successful payment of the same object.
+const failed_purchase =
+  /\.(expired|async_payment_failed|canceled)$|^payment_intent\.payment_failed$/;
+const purchase_ids = /(order|booking|payment|purchase|reservation|ticket|transaction)_?id$/i;
+const types_max = 11;
 
 /** @type {Record<string, object>} */
 const second_purchases = {
@@ -31,36 +28,54 @@ const second_purchases = {
   'invoice.payment_succeeded': { id: 'in_3', payment_intent: 'pi_3', charge: 'ch_3' },
 };
 
-/**
- * Two purchases can race on one balance. A handler for one other event gets that event twice.
- * @param {string[]} events
- */
-function with_second_purchase(events) {
-  const index_of = (/** @type {string} */ type) => events.findIndex((line) => line.startsWith(`"${type}",`));
-  const [only] = events.length === 1 ? all_of(events[0], event_type) : [];
-  const type = Object.keys(second_purchases).find((one) => index_of(one) >= 0) ?? only;
-  if (!type) return events;
-  const object = second_purchases[type] ?? (type === 'customer.subscription.updated' ? { status: 'active' } : { id: `${kind_of(type).replace('.', '_')}_2` });
-  const next = Math.max(index_of(type), 0) + 1;
-  return [...events.slice(0, next), `${literal({ type, object })},  // it can race with the first one`, ...events.slice(next)];
+/** @param {string} type */
+function rank(type) {
+  if (/^(product|price)\.created$/.test(type)) return type.startsWith('product') ? -3 : -2;
+  if (purchase_events.includes(type)) return purchase_events.indexOf(type);
+  if (failed_purchase.test(type)) return -1;
+  if (later_events.includes(type)) return 100 + later_events.indexOf(type);
+  return type.endsWith('.deleted') ? 200 : 101.5;
 }
 
-/**
- * @param {string} code
- * @param {Record<string, string>} env
- * @param {import('../project/prisma_schema.mjs').Schema | null} schema
- */
-export function stripe_events(code, env, schema) {
-  const keys = [...all_of(code, /\bmeta(?:data)?\d*(?:\??\.(\w+)|(?:\?\.)?\["(\w+)"\])/g), ...names_in(all_of(code, /\{([^{}]*)\} = [\w$?.(]*\bmetadata\b/g))];
-  const metadata = Object.fromEntries(keys.map((name) => [name, compared_text(code, name) ?? value_named(schema, name)]));
-  const events = with_second_purchase(event_lines(code, env));
-  const kinds = [...all_of(events.join(), event_type).map(kind_of), ...all_of(code, /\.(subscription|customer|product|invoice)s\.retrieve\(/g)];
-  /** @type {Record<string, Record<string, unknown>>} */
-  const objects = Object.fromEntries(keys.length > 0 ? kinds.map((kind) => [kind, { metadata }]) : []);
-  const session = {
-    ...code.includes('client_reference_id') && { client_reference_id: value_named(schema, 'userId') },
-    ...!/subscription/i.test(code) && { mode: 'payment', subscription: null },
+/** @type {(draft: import('./source_text.mjs').Draft) => Item[]} */
+export function stripe_events({ types: named, env, objects, event }) {
+  const types = [...named].sort((a, b) => rank(a) - rank(b)).slice(0, types_max);
+  /** @type {(type: string, object?: object) => unknown} */
+  const value_of = (type, object) => (object || event.account ? { type, ...event, object } : type);
+  if (types.length === 0) {
+    const comment = 'TODO: list the events that the handler acts on';
+    return [{ label: 'first', value: value_of('checkout.session.completed'), comment }];
+  }
+  const change = Object.values(env).includes('price_2')
+    ? { price: 'price_2' }
+    : { status: 'past_due' };
+  const has_purchase = types.some((type) => purchase_events.includes(type));
+  /** @type {Item[]} */
+  const items = types.map((type) => ({
+    label: type,
+    value: value_of(type, type === 'customer.subscription.updated' ? change : undefined),
+    ...(has_purchase &&
+      failed_purchase.test(type) && {
+        is_left_out: true,
+        comment: 'TODO: add this if a customer can try again after it',
+      }),
+  }));
+  // Two purchases can race on one balance. A handler for one other event gets that event twice.
+  const type = Object.keys(second_purchases).find((one) => types.includes(one)) ?? types[0];
+  if (!second_purchases[type] && types.length > 1) return items;
+  const other =
+    type === 'customer.subscription.updated'
+      ? { status: 'active' }
+      : { id: `${kind_of(type).replace('.', '_')}_2` };
+  const metadata = { ...objects[kind_of(type)]?.metadata };
+  const own_ids = Object.keys(metadata).filter((name) => purchase_ids.test(name));
+  for (const name of own_ids) metadata[name] = metadata[name].replace(/1$/, '2');
+  const object = { ...(second_purchases[type] ?? other), ...(own_ids.length > 0 && { metadata }) };
+  const second = {
+    label: 'second',
+    value: value_of(type, object),
+    comment: 'it can race with the first one',
   };
-  if (kinds.includes('checkout.session') && Object.keys(session).length > 0) objects['checkout.session'] = { ...objects['checkout.session'], ...session };
-  return { events, objects, metadata };
+  items.splice(types.indexOf(type) + 1, 0, second);
+  return items;
 }

@@ -1,85 +1,308 @@
-// Writes a test file for a route, from what the route's code and the schema reveal.
+// Writes a test file for a route. It runs the handler with a draft of the test, amends the draft with
+// what the handler has missed, and repeats that until no amendment takes the handler further.
 
-import { dirname, resolve } from 'node:path';
-import { bundle_project } from '../project/bundle.mjs';
-import { stripe_events } from './guessed_events.mjs';
-import { entry_of, provider_events, user_requests } from './guessed_requests.mjs';
-import { all_of, environment, names_in, prisma_rows, supabase_calls, supabase_rows } from './guessed_values.mjs';
-import { InputError, is_file, project_root, read_source, relative_path } from '../project/input.mjs';
-import { escaped } from '../project/modules.mjs';
-import { read_prisma_schema } from '../project/prisma_schema.mjs';
+import { existsSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { database_advice, database_of } from '../process/databases.js';
-import { block, entry_lines, filled, key, literal } from './source_text.mjs';
+import { bundle_project } from '../project/bundle.mjs';
+import { is_for_deno } from '../project/deno_imports.mjs';
+import { InputError, is_file, project_root, relative_path } from '../project/input.mjs';
+import { runtime } from '../project/modules.mjs';
+import { prisma_assets } from '../project/prisma_modules.mjs';
+import { read_prisma_schema } from '../project/prisma_schema.mjs';
+import { ProjectHost } from '../project/project_host.mjs';
+import { start_postgres } from '../servers/postgres_server.mjs';
+import { create_schema, guess_marker } from '../servers/schema.mjs';
+import { amendments_for, is_declined, row_removals } from './amendments.mjs';
+import { value_named } from './guessed_values.mjs';
+import { entry_of, imported_names, nodes_of, with_probes } from './probes.mjs';
+import { entry_lines, test_text } from './source_text.mjs';
+import { targets_of } from './test_options.mjs';
+import { Trials } from './trial.mjs';
+import { TrialDatabase } from './trial_database.mjs';
 
-/** @typedef {import('../project/prisma_schema.mjs').Schema} Schema */
+/** @typedef {import('../project/tools.mjs').Tools} Tools */
+/** @typedef {import('./source_text.mjs').Draft} Draft */
+/** @typedef {import('./trial.mjs').Trial} Trial */
+/** @typedef {import('./amendments.mjs').Amendment} Amendment */
 
-const service_packages = new RegExp('^(resend|nodemailer|postmark|mailgun\\.js|twilio|openai|next-auth|posthog-node|pusher|loops|' +
-  'dodopayments|bcrypt|sharp|jsonwebtoken|@upstash/(ratelimit|qstash)|razorpay|multer|(playwright|puppeteer)[-a-z]*|groq-sdk|@anthropic-ai/sdk|firebase-admin|' +
-  '@(sendgrid|clerk|sentry|slack|aws-sdk|react-email|auth0|segment|getbrevo|mailchimp|trigger\\.dev)/[^/]+)(/|$)');
-/** @type {Record<string, string>} Clerk and NextAuth.js return the signed-in user, and a rate limit lets the request pass. */
-const known_exports = {
-  Ratelimit: 'stub({ success: true })',
-  auth: '() => ({ userId: signedInUser()?.id })', currentUser: 'signedInUser', getServerSession: '() => ({ user: signedInUser() })',
-};
+const service_packages = new RegExp(
+  '^(resend|nodemailer|postmark|mailgun\\.js|twilio|openai|next-auth|posthog-node|pusher|loops|' +
+    'dodopayments|bcrypt|sharp|jsonwebtoken|@upstash/(ratelimit|qstash)|razorpay|multer|groq-sdk|' +
+    '(playwright|puppeteer)[-a-z]*|@anthropic-ai/sdk|firebase-admin|@(sendgrid|clerk|sentry|slack|' +
+    'aws-sdk|react-email|auth0|segment|getbrevo|mailchimp|trigger\\.dev)/[^/]+)(/|$)',
+);
+// A stub for one of these would leave nothing to test.
+const essential_packages =
+  /supabase|prisma|drizzle|redis|webhook|^(@neon|@?hono|(stripe|pg|postgres|kysely|knex|express|zod|svix)\b)/;
+const guesses_max = 120;
+const trials_max = 250;
 
-/** @type {(packages: Map<string, Set<string>>) => string[]} */
-const replacement_lines = (packages) => [...packages].filter(([name]) => service_packages.test(name) && !database_of(name)).map(([name, files]) => {
-  const from = `\\s*from\\s*["'](?:npm:|https://esm.sh/)?${escaped(name)}(?:@[^"']*)?["']`;
-  const code = [...files].map(read_source).join('\n');
-  const names = names_in(all_of(code, new RegExp(`import[^"';]*\\{([^}]*)\\}${from}`, 'g')).map((list) => list.replace(/\btype \w+/g, '')));
-  const is_whole = names.length === 0 || new RegExp(`import\\s+(\\* as )?\\w+(,[^;]*)?${from}`).test(code);
-  if (name === 'jsonwebtoken') return 'jsonwebtoken: { verify: signedInUser, sign: () => "token" },';
-  if (name === 'next-auth' && /\bNextAuth\(/.test(code) && !names.includes('getServerSession'))
-    return `"next-auth": () => ({ auth: ${known_exports.getServerSession}, handlers: {} }),`;
-  return `${key(name)}: ${is_whole ? 'stub()' : `{ ${names.map((one) => `${one}: ${known_exports[one] ?? 'stub()'}`).join(', ')} }`},`;
-});
-
-/** @type {(code: string) => string[]} */
-const response_lines = (code) => [
-  ...[...code.matchAll(/\b(?:fetch|axios\w*\.(get|post|put|patch|delete))\(\s*["`](https:\/\/[^"`?]+)(?:[^;]{0,300}?\bmethod: "(\w+)")?/g)]
-    .map(([, name, url, method]) => `${(name ?? method ?? 'GET').toUpperCase()} ${url.replace(/\$\{[^}]*\}/g, '*')}`).filter((route) => !route.includes('api.stripe.com')),
-  ...all_of(code, /\bstripe\w*(?:\(\))?\.((?:checkout\.|billingPortal\.)?\w+)\.create\(/gi)
-    .map((name) => `POST /v1/${name.replace('.', '/').replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)}`),
-].filter((route, i, all) => all.indexOf(route) === i).map((route) => `${key(route)}: { id: "id_1" },`);
-
-/** @type {(code: string, schema: Schema) => Record<string, string[][]>} An upsert needs its unique key. */
-const implied_keys = (code, schema) => Object.fromEntries(supabase_calls(code).filter(({ table }) => !schema.models[table]?.has_all_keys)
-  .flatMap(({ table, rest }) => all_of(rest, /onConflict: "(?!id")([^"]+)"/g).map((columns) => [table, [columns.split(/,\s*/)]])));
-
-/** @type {(tools: import('../project/tools.mjs').Tools, file: string, route: string) => Promise<string>} */
-export async function new_test_file(tools, file, route) {
-  if (!is_file(route)) throw new InputError(`--for: there is no file ${route}; expected a route such as app/api/webhooks/stripe/route.ts`);
-  const root = project_root(route);
-  const prisma_schema = read_prisma_schema(tools, root);
-  const bundle = await bundle_project(tools, { root, routes: [resolve(route)], prisma_schema, replaced: [], skipped: service_packages });
-  const has_prisma = bundle.clients.has('prisma');
-  const schema = has_prisma && prisma_schema ? { provider: prisma_schema.provider, enums: {}, models: Object.fromEntries(prisma_schema.models.map((model) =>
-    [model.name, { ...model, fields: Object.fromEntries(model.fields.map((field) => [field.name, field])) }])) } : null;
-  const code = bundle.own_files.map(({ name, source }) => tools.esbuild.transformSync(source, { loader: name.endsWith('x') ? 'tsx' : 'ts' }).code).reverse().join('\n');
-  const [unsupported] = [...bundle.databases, ...bundle.packages.has('firebase-admin') ? all_of(code, /\.(firestore|database)\(/g).map((name) => `firebase-admin/${name}`) : []];
-  if (unsupported && !schema)
-    throw new InputError(`--for: ${route} uses ${database_of(unsupported)} (${unsupported}), which Netsplit does not support; ${database_advice}`);
-  const entry = entry_of(route);
-  const env = environment(code);
-  const is_from_stripe = /stripe-signature|constructEvent/i.test(code);
-  if (is_from_stripe && !Object.values(env).includes('whsec_test')) env.STRIPE_WEBHOOK_SECRET = 'whsec_test';
-  const { events = provider_events(code, env, schema), objects = {}, metadata = {} } = is_from_stripe ? stripe_events(code, env, schema) : {};
-  const rows = !schema ? {} : has_prisma ? prisma_rows(schema, code, metadata) : supabase_rows(schema, code, metadata);
-  const body = [
-    `  route: ${JSON.stringify(`./${relative_path(dirname(resolve(file)), resolve(route))}`)},`,
-    ...entry_lines(entry.options).map((line) => `  ${line}`),
-    ...has_prisma && schema?.provider !== 'postgresql'
-      ? [`  assumePostgres: true,  // TODO: the schema is for ${schema?.provider}, whose locks and isolation differ`] : [],
-    ...block('env', '{}', filled(entry_lines(env))),
-    ...block('rows', '{}', entry_lines(rows), 'TODO: check that these rows exist before the first request.'),
-    ...block('objects', '{}', entry_lines(objects), 'TODO: these values are invented. Write the metadata that your checkout sets; Stripe does not copy it between objects.'),
-    ...events ? block('events', '[]', events, is_from_stripe ? undefined : 'TODO: write the events as the provider sends them.')
-      : block('requests', '[]', user_requests(code, env, schema, entry).map((request) => `${literal(request)},`),
-        'TODO: these requests are invented. With repeats: true, a double click or a retry must count only once.'),
-    ...block('responses', '{}', response_lines(code), 'TODO: write the fields that the handler reads.'),
-    ...block('replace', '{}', replacement_lines(bundle.packages)),
+/** @type {(trial: Trial) => number[]} An earlier number matters more. */
+function score_of({ outcomes }) {
+  const sum = (/** @type {(outcome: Trial['outcomes'][0]) => unknown} */ count) =>
+    outcomes.reduce((total, one) => total + Number(count(one)), 0);
+  return [
+    sum(({ is_success, effects }) => is_success && effects.size > 0),
+    sum(({ is_success, effects }) => is_success && effects.size),
+    sum(({ is_success, effects, error }) => is_success && effects.size > 0 && !error),
+    sum(
+      ({ notes }) =>
+        new Set(notes.flatMap(({ kind, value }) => (kind === 'reached' ? value : []))).size,
+    ),
   ];
-  const kind = events ? 'webhook' : 'endpoint';
-  const helpers = ['hmac', 'signedInUser', 'stub'].filter((name) => new RegExp(`[ (]${name}\\b[(, ]`).test(body.join(' ')));
-  return ['// @ts-nocheck', `import { ${[kind, ...helpers].sort().join(', ')} } from "netsplit/app";`, '', `export const scenario = ${kind}({`, ...body, '});', ''].join('\n');
+}
+
+/** @type {(trial: Trial, other: Trial, length?: number) => number} Positive if the first one is better. */
+function compare(trial, other, length) {
+  const others = score_of(other);
+  return (
+    score_of(trial)
+      .slice(0, length)
+      .map((number, i) => number - others[i])
+      .find(Boolean) ?? 0
+  );
+}
+
+/** @param {string} [text] */
+const one_line = (text = '') => text.replace(/\s+/g, ' ').replace(/^(.{240}).+/u, '$1…');
+
+/** @type {(trials: Trials, first: Draft, words: Set<string>) => Promise<Trial>} */
+async function best_trial(trials, first, words) {
+  let best = /** @type {Trial} */ (await trials.run(first));
+  /** @param {Pick<Amendment, 'apply'>[]} amendments */
+  const attempt = (amendments) => {
+    const draft = structuredClone(best.draft);
+    for (const { apply } of amendments) apply(draft);
+    return trials.run(draft);
+  };
+  const tried = new Set();
+  for (let guesses = 0; trials.count < trials_max;) {
+    const { catalog = { tables: [], functions: [] }, function_bodies = {} } =
+      trials.setting.database ?? {};
+    const all = amendments_for({ ...best, catalog, function_bodies, words });
+    const needed = all.filter(
+      ({ is_needed, key }) => is_needed && !tried.has(key) && tried.add(key),
+    );
+    if (needed.length > 0) {
+      const together = await attempt(needed);
+      if (together) best = together;
+      else for (const one of needed) best = (await attempt([one])) ?? best;
+      continue;
+    }
+    // A guess that was useless may help once the handler has got further.
+    const key_of = (/** @type {Amendment} */ { key }) => `${key} ${score_of(best)}`;
+    const open = all.filter((one) => !one.is_needed && !tried.has(key_of(one)));
+    const guess = open.find(({ key }) => !tried.has(`guess ${key}`)) ?? open[0];
+    if (guess && ++guesses <= guesses_max) {
+      tried.add(key_of(guess)).add(`guess ${guess.key}`);
+      const next = await attempt([guess]);
+      if (next && compare(next, best) > 0) best = next;
+      continue;
+    }
+    const failed = best.outcomes.find(
+      (one, i) => !one.is_success && !is_declined(best.draft, one, i),
+    );
+    if (!failed || score_of(best)[0] === 0) break;
+    best =
+      (await attempt([
+        { apply: (draft) => (draft.left_out[failed.label] = one_line(failed.error)) },
+      ])) ?? best;
+  }
+  for (const removal of score_of(best)[0] > 0 ? row_removals(best.draft) : []) {
+    const next = await attempt([removal]);
+    const fails = (/** @type {Trial} */ { outcomes }) =>
+      outcomes.filter((one) => !one.is_success).length;
+    if (next && compare(next, best, 3) >= 0 && fails(next) <= fails(best)) best = next;
+  }
+  return best;
+}
+
+/** @type {typeof bundle_project} It adds each package that is not installed to `replaced`. */
+async function first_bundle(tools, project) {
+  try {
+    return await bundle_project(tools, project);
+  } catch (error) {
+    const { message } = /** @type {Error} */ (error);
+    const name =
+      /^(?!.*node_modules).*(?:find the module "|needs the package )((@\w|\w)[^":]*)/.exec(
+        message,
+      )?.[1];
+    if (!name || essential_packages.test(name) || project.replaced.includes(name)) throw error;
+    project.replaced.push(name);
+    return first_bundle(tools, project);
+  }
+}
+
+/**
+ * A Supabase project whose migrations fail starts with no tables.
+ * @type {(tools: Tools, starting: ReturnType<typeof start_postgres>, project: Parameters<typeof create_schema>[2]) =>
+ *   Promise<{ database?: TrialDatabase, files: string[], failure?: string }>}
+ */
+async function open_database(tools, starting, project) {
+  let server = await starting;
+  try {
+    const { files } = await create_schema(tools, server, project);
+    return { database: new TrialDatabase(server, project.prisma_schema ?? null), files };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    if (!project.uses_supabase || project.prisma_schema)
+      return { files: [], failure: error.message };
+    server = await start_postgres(tools);
+    await create_schema(tools, server, { ...project, path: [] });
+    return { database: new TrialDatabase(server, null), files: [], failure: error.message };
+  }
+}
+
+/** @type {(file: string, sql: string[], migrations: string[]) => string[]} Returns the option schema. */
+function save_guessed_schema(file, sql, migrations) {
+  const stem = join(dirname(resolve(file)), basename(file).replace(/\.\w+$/, ''));
+  let path = `${stem}.sql`;
+  for (let number = 2; existsSync(path); ++number) path = `${stem}.${number}.sql`;
+  const advice =
+    '-- It lacks your real keys, on which a verdict depends. Replace it with the output of "supabase db dump".';
+  writeFileSync(path, `${guess_marker}\n${advice}\n\n${sql.join('')}`, { flag: 'wx' });
+  const paths = migrations.map((one) =>
+    basename(dirname(one)) === 'migrations' ? dirname(one) : one,
+  );
+  return [...new Set([...paths, path])].map((one) => `./${relative_path(dirname(path), one)}`);
+}
+
+/** @type {(tools: Tools, file: string, route: string, more?: string[]) => Promise<string>} `more` are packages to replace. */
+export async function new_test_file(tools, file, route, more = []) {
+  if (!is_file(route))
+    throw new InputError(
+      `--for: there is no file ${route}; expected a route such as app/api/webhooks/stripe/route.ts`,
+    );
+  if (process.platform === 'win32')
+    throw new InputError(
+      '--for: tests of real code need Linux or macOS; on Windows, run Netsplit in WSL',
+    );
+  const starting = start_postgres(tools);
+  starting.catch(() => {});
+  const root = project_root(route);
+  const found_schema = read_prisma_schema(tools, root, undefined, true);
+  const project = {
+    root,
+    routes: [resolve(route)],
+    prisma_schema: found_schema,
+    test_file: join(runtime, 'trial.js'),
+    instrument: with_probes,
+  };
+  let bundle = await first_bundle(tools, { ...project, replaced: more, skipped: service_packages });
+  const nodes = bundle.own_files.flatMap(({ name, source }) => nodes_of(tools, name, source));
+  const words = new Set(
+    nodes.flatMap(({ name, value }) => [name, value].filter((one) => typeof one === 'string')),
+  );
+  const { clients } = bundle;
+  const packages = [...bundle.packages.keys()].filter((name) => service_packages.test(name)).sort();
+  const uses_supabase =
+    clients.has('supabase') || bundle.own_files.some(({ source }) => source.includes('/rest/v1'));
+  const uses_postgres = uses_supabase || clients.has('prisma') || clients.has('sql');
+  const [unsupported] = [
+    ...bundle.databases,
+    ...(packages.includes('firebase-admin')
+      ? ['firestore', 'database']
+          .filter((name) => words.has(name))
+          .map((name) => `firebase-admin/${name}`)
+      : []),
+  ];
+  if (unsupported && !uses_postgres)
+    throw new InputError(
+      `--for: ${route} uses ${database_of(unsupported)} (${unsupported}), which Netsplit does not support; ${database_advice}`,
+    );
+  const relative = `./${relative_path(dirname(resolve(file)), resolve(route))}`;
+  const [{ path: usual_path }] = targets_of({ route: relative, requests: [{}] }, file).targets;
+  const entry = { route: relative, usual_path, ...entry_of(tools, route) };
+  const replaced = [...packages, ...more].filter(
+    (name) => !database_of(name) && !/^@clerk\/.*\/webhooks$/.test(name),
+  );
+  if (packages.length > 0) bundle = await bundle_project(tools, { ...project, replaced });
+
+  const prisma_schema = clients.has('prisma') ? found_schema : null;
+  const {
+    database,
+    files = [],
+    failure,
+  } = uses_postgres
+    ? await open_database(tools, starting, { route: resolve(route), prisma_schema, uses_supabase })
+    : {};
+  const host = new ProjectHost(bundle.code, prisma_schema ? prisma_assets(tools) : {});
+  const redis = clients.has('redis') ? await host.add_redis({}) : undefined;
+  const { own_lines, package_lines } = bundle;
+  const member_names = [...words].filter(
+    (word) => /^[a-z]\w*$/i.test(word) && !(word in String.prototype) && word !== 'then',
+  );
+  const data = {
+    member_names,
+    own_lines,
+    package_lines,
+    file_offsets: {},
+    clock_offset_ms: 0,
+    postgres_version: '15',
+    uses_redis: Boolean(redis),
+    uses_deno: is_for_deno(route),
+  };
+  /** @type {Draft} */
+  const first = {
+    ...{
+      kind: 'endpoint',
+      entry,
+      env: {},
+      rows: {},
+      body: {},
+      headers: {},
+      params: {},
+      query: {},
+      types: [],
+      event: {},
+    },
+    ...{ objects: {}, responses: {}, results: {}, sql: [], left_out: {} },
+    replace: Object.fromEntries(replaced.map((name) => [name, imported_names(nodes, name)])),
+  };
+  await database?.start(first);
+  const parts = (entry.path ?? usual_path).split('/');
+  for (const [i, part] of parts.entries()) {
+    const name = /^[:[](\w+)/.exec(part)?.[1];
+    const meaning = name === 'id' ? `${parts[i - 1].replace(/s$/, '')}Id` : name;
+    if (name && meaning)
+      first.params[name] = String(
+        value_named(database?.catalog ?? { tables: [], functions: [] }, meaning),
+      );
+  }
+  const best = await best_trial(new Trials(host, data, { file, database, redis }), first, words);
+  host.process.stop();
+
+  const refused = best.outcomes
+    .map(({ error = '' }) => /in the package (\S+): .*Netsplit does not support/.exec(error)?.[1])
+    .find(Boolean);
+  if (
+    refused &&
+    words.has(refused) &&
+    !replaced.includes(refused) &&
+    !essential_packages.test(refused)
+  )
+    return new_test_file(tools, file, route, [...more, refused]);
+  const { draft, outcomes } = best;
+  const notes = failure
+    ? [`// TODO: the project's schema cannot be applied: ${one_line(failure)}`]
+    : [];
+  if (draft.sql.length > 0) {
+    const schema = save_guessed_schema(file, draft.sql, files);
+    notes.push(
+      `// TODO: ${basename(schema[schema.length - 1])} is a guess at what the migrations lack, without your real keys.`,
+    );
+    notes.push(...entry_lines({ schema: schema.length > 1 ? schema : schema[0] }));
+  }
+  if (prisma_schema && prisma_schema.provider !== 'postgresql')
+    notes.push(
+      `assumePostgres: true,  // TODO: the schema is for ${prisma_schema.provider}, whose locks and isolation differ`,
+    );
+  if (score_of(best)[0] === 0) {
+    const error = outcomes.find((one) => one.error)?.error;
+    notes.push(
+      `// TODO: in a trial, the handler ${error ? `stopped at this: ${one_line(error)}` : 'changed nothing.'}`,
+    );
+  }
+  return test_text(draft, notes);
 }

@@ -1,0 +1,396 @@
+// Turns what a trial has observed into amendments of its draft. A needed amendment supplies something
+// that the handler has missed. Any other is a guess, which stays only if the handler gets further.
+
+import { row_count } from '../process/postgrest/response.js';
+import { event_type } from './guessed_events.mjs';
+import { add_row, is_number, missing_sql, rows_sought } from './guessed_rows.mjs';
+import {
+  email,
+  future,
+  plain,
+  secret,
+  value_for_issue,
+  value_named,
+  values_of_types,
+  variable_named,
+} from './guessed_values.mjs';
+import { placeholder, placeholder_id } from './initial_rows.mjs';
+
+/** @typedef {import('./source_text.mjs').Draft} Draft */
+/** @typedef {import('./trial.mjs').Outcome} Outcome */
+/** @typedef {import('../process/trial.js').Note} Note */
+/** @typedef {import('../process/trial.js').Path} Path */
+/** @typedef {{ key: string, is_needed: boolean, apply: (draft: Draft) => void }} Amendment */
+/**
+ * @typedef {object} Context
+ * @property {import('../servers/catalog.mjs').Catalog} catalog
+ * @property {Record<string, string>} function_bodies
+ * @property {Set<string>} words  the names and strings in the project's own code
+ */
+/** @typedef {Context & import('./trial.mjs').Trial} Evidence */
+
+const inputs = ['body', 'headers', 'params', 'query', 'objects', 'responses', 'results'];
+/** @type {Record<string, unknown>} What each probe expects. */
+const expected_values = { Date: future, JSON: '{}', boolean: true, object: {} };
+
+/** @type {(value: any, path: Path) => [Path, unknown][]} */
+const leaves_in = (value, path) =>
+  typeof value === 'object' && value !== null
+    ? Object.entries(value).flatMap(([name, one]) =>
+        leaves_in(one, [...path, Array.isArray(value) ? Number(name) : name]),
+      )
+    : [[path, value]];
+/** @type {(draft: Record<string, any>, sections?: string[]) => [Path, unknown][]} */
+const leaves = (draft, sections = inputs) =>
+  sections.flatMap((name) => leaves_in(draft[name], [name]));
+/** @type {(draft: any, path: Path) => any} */
+const value_at = (draft, path) => path.reduce((part, name) => part?.[name], draft);
+/** @param {Path} path */
+const name_in = (path) => String(path.findLast((name) => typeof name === 'string'));
+
+/** @type {(draft: any, path: Path, value: unknown) => void} Without a value, it removes the field. */
+function put(draft, path, value) {
+  const parent = path
+    .slice(0, -1)
+    .reduce(
+      (part, name) => (typeof part[name] === 'object' ? part[name] : (part[name] = {})),
+      draft,
+    );
+  const is_text =
+    /^(env|headers|params|query)$/.test(`${path[0]}`) ||
+    (path[0] === 'objects' && path[2] === 'metadata');
+  const name = path[path.length - 1];
+  if (value === undefined) delete parent[name];
+  else
+    parent[name] =
+      is_text && typeof value !== 'string' ? JSON.stringify(value) : structuredClone(value);
+}
+
+/** @type {(is_needed: boolean, what: unknown[], apply: Amendment['apply']) => Amendment} */
+const amendment = (is_needed, what, apply) => ({ key: JSON.stringify(what), is_needed, apply });
+/** @type {(is_needed: boolean, path: Path, value: unknown) => Amendment} */
+const setting = (is_needed, path, value) =>
+  amendment(is_needed, [path, value], (draft) => put(draft, path, value));
+
+/** @type {(is_needed: boolean, draft: Draft, old: unknown, value: (path: Path) => unknown) => Amendment[]} */
+function replacing(is_needed, draft, old, value) {
+  const changes = leaves(draft)
+    .filter(([, one]) => one === old)
+    .map(([path]) => /** @type {const} */ ([path, value(path)]));
+  return changes.length === 0
+    ? []
+    : [amendment(is_needed, changes, (next) => changes.forEach((one) => put(next, ...one)))];
+}
+
+/** @type {(kind: Draft['kind'], context: Context, header?: string) => Amendment['apply']} */
+const as_webhook =
+  (kind, { words }, header) =>
+  (draft) => {
+    Object.assign(draft, { kind, body: {}, headers: {}, user: undefined });
+    if (header) draft.signature = { header, hash: 'sha256', secret: 'whsec_test' };
+    if (kind !== 'stripe') return;
+    draft.types = [...words].filter((word) => event_type.test(word));
+    const sells_once = ![...words].some((word) => /subscription/i.test(word));
+    if (sells_once && draft.types.some((type) => type.startsWith('checkout')))
+      draft.objects['checkout.session'] = { metadata: {}, mode: 'payment', subscription: null };
+  };
+
+/** @type {(evidence: Evidence, name: string) => Amendment[]} */
+function for_header(evidence, name) {
+  const { kind, headers } = evidence.draft;
+  if (name === 'stripe-signature')
+    return [amendment(true, ['stripe'], as_webhook('stripe', evidence))];
+  const is_standard = /^(svix|webhook)-/.test(name);
+  if (is_standard || /signature|hmac/.test(name))
+    return kind === 'endpoint'
+      ? [
+          amendment(
+            true,
+            ['provider'],
+            as_webhook('provider', evidence, is_standard ? undefined : name),
+          ),
+        ]
+      : [];
+  if (kind === 'stripe' || name in headers || /^(content-|cookie|host)/.test(name)) return [];
+  if (name.includes('idempoten')) return [setting(true, ['headers', name], 'key_1')];
+  const value = /secret|key|token/.test(name) ? secret : `${plain(name)}_1`;
+  return [setting(false, ['headers', name], name === 'authorization' ? `Bearer ${secret}` : value)];
+}
+
+/** @type {(evidence: Evidence, note: Note) => Amendment[]} */
+function for_read(evidence, { path = [], value }) {
+  const { draft, catalog } = evidence;
+  const [section, name] = [path[0], name_in(path)];
+  if (section === 'headers') return for_header(evidence, name);
+  if ((value ?? value_at(draft, path) ?? undefined) !== undefined || /^errors?$/.test(name))
+    return [];
+  if (section === 'env') {
+    if (!variable_named(name, {})) return [setting(false, path, 'test')];
+    return [amendment(true, path, (next) => put(next, path, variable_named(name, next.env)))];
+  }
+  if (section === 'event') return name === 'account' ? [setting(false, path, 'acct_1')] : [];
+  const invented = value_named(catalog, name === 'client_reference_id' ? 'userId' : name);
+  if (section === 'objects') {
+    const is_metadata = path.length === 4 && path[2] === 'metadata';
+    if (name === 'client_reference_id') return [setting(true, path, String(invented))];
+    return is_metadata || path.length === 3 ? [setting(is_metadata, path, invented)] : [];
+  }
+  if (!inputs.includes(`${section}`) || (section === 'body' && draft.kind === 'stripe')) return [];
+  if (name === 'id' && draft.kind === 'provider')
+    return [setting(true, path, path.length === 2 ? 'event_1' : 'object_1')];
+  return [setting(section === 'body' || section === 'params', path, invented)];
+}
+
+/** @type {(evidence: Evidence, outcome: Outcome, note: Note) => Amendment[]} */
+function for_comparison(evidence, { notes }, { value, other }) {
+  const { draft } = evidence;
+  if (value === other || other === '') return [];
+  if (
+    draft.kind === 'endpoint' &&
+    value === draft.body.type &&
+    /^(checkout\.session|payment_intent|customer\.subscription)\./.test(other)
+  )
+    return [amendment(true, ['stripe'], as_webhook('stripe', evidence))];
+  if (value === 'price_1' && /^price_/.test(other) && !Object.values(draft.env).includes(value)) {
+    const kinds = ['checkout.session', 'subscription', 'invoice'];
+    return [
+      amendment(true, ['price'], (next) =>
+        kinds.forEach((kind) => put(next, ['objects', kind, 'price'], other)),
+      ),
+    ];
+  }
+  const is_invented = leaves(draft).some(
+    ([path, one]) => one === value && one === `${name_in(path)}_1` && !/id_1$/i.test(value),
+  );
+  const of_stripe = notes.filter(
+    (one) => one.path?.[0] === 'objects' && one.path.length === 3 && one.value === value,
+  );
+  const replacements = replacing(is_invented, draft, value, () => other);
+  return [
+    ...replacements.map((one) => (is_invented ? { ...one, key: `compared ${value}` } : one)),
+    ...of_stripe.map(({ path = [] }) => setting(false, path, other)),
+  ];
+}
+
+/** @type {(evidence: Evidence, outcome: Outcome, note: Note) => Amendment[]} */
+function for_note(evidence, outcome, note) {
+  const { draft, catalog } = evidence;
+  const { kind, path = [], value, other } = note;
+  if (kind === 'reached') return [];
+  if (kind === 'read') return for_read(evidence, note);
+  if (kind === 'equal') return for_comparison(evidence, outcome, note);
+  if (kind === 'unknown')
+    return value.table
+      ? [
+          amendment(true, [value.table, draft.sql.length], (next) =>
+            next.sql.push(...missing_sql(catalog, value)),
+          ),
+        ]
+      : [];
+  if (kind === 'createHmac')
+    return draft.signature
+      ? [setting(true, ['signature', 'hash'], other), setting(true, ['signature', 'secret'], value)]
+      : [];
+  if (kind === 'issue') {
+    const usual =
+      path[0] === 'env'
+        ? (variable_named(name_in(path), draft.env) ?? 'test')
+        : value_named(catalog, name_in(path));
+    const is_input = path.length > 1 && [...inputs, 'env'].includes(`${path[0]}`);
+    return is_input
+      ? [setting(true, path, value_for_issue(value, usual, value_at(draft, path)))]
+      : [];
+  }
+  if (kind === 'isArray')
+    return replacing(true, draft, value, () => [`${value}`.replace(/_1$/, '_item_1')]);
+  if (!/_1$/.test(value)) return [];
+  // Metadata holds a list or an object only as JSON.
+  return replacing(true, draft, value, (own) =>
+    kind === 'JSON' && /s$/.test(name_in(own)) ? '[]' : (expected_values[kind] ?? 5),
+  );
+}
+
+/** @type {(evidence: Evidence, error: Record<string, string | undefined>) => Amendment[]} */
+function for_rejection({ draft, catalog }, { code, message = '', detail = '', constraint }) {
+  const key = catalog.tables
+    .flatMap((table) => table.foreign_keys)
+    .find(({ name }) => name === constraint);
+  const parent = catalog.tables.find(({ oid }) => oid === key?.parent);
+  if (code === '23503' && key && parent) {
+    const values = /\)=\((.*)\) is not present/.exec(detail)?.[1].split(', ');
+    const columns = key.parent_columns.flatMap((name) =>
+      parent.columns.filter((one) => one.name === name),
+    );
+    const row = Object.fromEntries(
+      columns.map((column, i) => {
+        const value = values?.[i] ?? placeholder(catalog, parent, column, 1);
+        return [column.label, is_number(column) ? Number(value) : value];
+      }),
+    );
+    return [amendment(true, [parent.label, row], (next) => add_row(next.rows, parent, row))];
+  }
+  const [, type, value] =
+    /^invalid input (?:syntax for type|value for enum) (\S+).*?: "(.*)"$/.exec(message) ?? [];
+  const choices = catalog.tables
+    .flatMap(({ columns }) => columns)
+    .find((one) => one.type === type)?.choices;
+  return type
+    ? replacing(true, draft, value, () => values_of_types[type] ?? choices?.[0] ?? value)
+    : [];
+}
+
+/** @type {(evidence: Evidence, outcome: Outcome, query: Outcome['queries'][0]) => Amendment[]} */
+function for_query(evidence, { grown }, { statement, reply }) {
+  const { catalog, function_bodies } = evidence;
+  const called = catalog.functions.filter(({ name }) =>
+    new RegExp(`\\b${name.replace(/\W/g, '.')}"?\\(`).test(statement.sql),
+  );
+  const words = called.flatMap(({ name }) => function_bodies[name]?.match(/\w+/g) ?? []);
+  /** @type {[import('../servers/catalog.mjs').Table, Record<string, unknown>][]} */
+  const rows = catalog.tables
+    .filter(({ name, kind }) => kind === 'table' && words.includes(name))
+    .map((table) => [table, {}]);
+  const is_miss = statement.is_one_request
+    ? row_count(reply) === 0
+    : / 0$/.test(reply.results.at(-1)?.tag ?? '');
+  if (
+    is_miss &&
+    (reply.error?.code ?? 'PG116') === 'PG116' &&
+    !/\binsert into\b/i.test(statement.sql)
+  )
+    rows.push(
+      ...[...rows_sought(catalog, statement)].filter(
+        ([, row], i) => i === 0 || Object.keys(row).length > 0,
+      ),
+    );
+  return [
+    ...(reply.error ? for_rejection(evidence, reply.error) : []),
+    // A handler that adds the row itself has only looked for a duplicate.
+    ...rows
+      .filter(([{ label }]) => !grown.includes(label))
+      .map(([table, row]) =>
+        amendment(true, [table.label, row], (next) => add_row(next.rows, table, row)),
+      ),
+  ];
+}
+
+/** @type {(evidence: Evidence, outcome: Outcome) => Amendment[]} The handler may need more than a default. */
+function column_guesses({ catalog, rows, words, draft }, { notes }) {
+  const names = new Set([...words].map(plain));
+  return catalog.tables.flatMap((table) =>
+    table.columns.flatMap((column) => {
+      const { label, base_type } = column;
+      const present = rows[table.label]?.[label];
+      const is_balance = is_number(column) && /balance|credit|stock|quantity|capacity/i.test(label);
+      if (present === undefined || draft.rows[table.label]?.[0][label] !== undefined) return [];
+      if (!is_balance && !names.has(plain(label))) return [];
+      const values = notes
+        .filter(({ kind, value }) => kind === 'equal' && value === present)
+        .map(({ other }) => other);
+      if (base_type === 'bool') values.push(!present);
+      else if (is_balance || (is_number(column) && !present && !/id$/i.test(label)))
+        values.push(100);
+      else if (base_type.startsWith('timestamp') && !/^(created|updated)/.test(label))
+        values.push(future);
+      else if (present === null)
+        values.push(
+          /id$/i.test(label) ? value_named(catalog, label) : placeholder(catalog, table, column, 1),
+        );
+      return values.map((value) =>
+        amendment(false, [table.label, label, value], (next) => {
+          if (!next.rows[table.label]) add_row(next.rows, table, {});
+          for (const row of next.rows[table.label]) row[label] = value;
+        }),
+      );
+    }),
+  );
+}
+
+/** @type {(evidence: Evidence, outcome: Outcome) => Amendment[]} No observation points to these. */
+function blind_guesses(evidence, { queries }) {
+  const { draft, catalog } = evidence;
+  const { kind, signature, env } = draft;
+  const user = { id: String(value_named(catalog, 'userId')), email };
+  const own = leaves(draft, ['body', 'params', 'query', 'objects']);
+  const invented = own.filter(([, value]) => /_1$/.test(`${value}`));
+  const tables = new Set(
+    queries.flatMap(({ statement }) => [...rows_sought(catalog, statement).keys()]),
+  );
+  const choices = [...tables].flatMap(({ columns }) =>
+    columns.flatMap((column) => column.choices?.[0] ?? []),
+  );
+  const values = [5, future, ...choices, ...[...tables].map((table) => placeholder_id(table, 1))];
+  return [
+    ...(kind === 'endpoint'
+      ? [
+          amendment(false, ['user'], (next) => {
+            next.user = user;
+            delete next.headers.authorization;
+          }),
+        ]
+      : []),
+    ...(kind === 'endpoint' && Object.values(env).includes('whsec_test')
+      ? [amendment(false, ['standard'], as_webhook('provider', evidence))]
+      : []),
+    ...(kind === 'endpoint' ? [] : Object.keys(env))
+      .filter((name) => name.includes('SECRET'))
+      .map((name) => setting(false, ['env', name], 'whsec_test')),
+    ...(signature
+      ? [
+          setting(false, ['signature', 'encoding'], 'base64'),
+          setting(false, ['signature', 'prefix'], `${signature.hash}=`),
+        ]
+      : []),
+    ...[...own, ...leaves(draft, ['env'])].map(([path]) => setting(false, path, undefined)),
+    ...(queries.length > 0 ? invented : []).flatMap(([, old]) =>
+      values.flatMap((value) => replacing(false, draft, old, () => value)),
+    ),
+  ];
+}
+
+/** @type {(draft: Draft) => Amendment[]} Each of these leaves out one row. */
+export const row_removals = ({ rows }) =>
+  Object.entries(rows).flatMap(([table, list]) =>
+    list.map((row) =>
+      amendment(false, ['without', table, row], (next) => {
+        next.rows[table] =
+          next.rows[table]?.filter((one) => JSON.stringify(one) !== JSON.stringify(row)) ?? [];
+        if (next.rows[table].length === 0) delete next.rows[table];
+      }),
+    ),
+  );
+
+/** @type {(draft: Draft, outcome: Outcome, index: number) => boolean} A user's second request may be declined. */
+export const is_declined = ({ kind }, { status = 500, is_success }, index) =>
+  kind === 'endpoint' && index > 0 && !is_success && status < 500;
+
+/** @type {(evidence: Evidence) => Amendment[]} The likelier guesses come first. */
+export function amendments_for(evidence) {
+  const { draft, outcomes } = evidence;
+  return outcomes.flatMap((outcome, i) => {
+    const route = /responses: \{ "([^"]+)"/
+      .exec(outcome.error ?? '')?.[1]
+      .replace(/\/(\w+_\d+|[\da-f-]{36})(?=\/|$)/g, (id) =>
+        / \/v1\//.test(outcome.error ?? '') ? id : '/*',
+      );
+    const observed = [
+      ...(route ? [setting(true, ['responses', route], { id: 'id_1' })] : []),
+      ...outcome.notes.flatMap((note) => for_note(evidence, outcome, note)),
+      ...outcome.queries.flatMap((query) => for_query(evidence, outcome, query)),
+    ];
+    if (is_declined(draft, outcome, i)) return [];
+    const has_missed = outcome.queries.some(
+      (query) => for_query(evidence, outcome, query).length > 0,
+    );
+    if (outcome.is_success && outcome.effects.size > 0 && !outcome.error && !has_missed)
+      return observed.filter(({ is_needed }) => is_needed);
+    const blind = blind_guesses(evidence, outcome);
+    return [
+      ...blind.filter(({ key }) => key === '["user"]'),
+      ...observed,
+      ...row_removals(draft),
+      ...column_guesses(evidence, outcome),
+      ...blind,
+    ];
+  });
+}

@@ -1,0 +1,170 @@
+// Runs a draft of a test without the simulator: its requests arrive one at a time, every call
+// succeeds, and every timer fires at once. process/trial.js is the other side.
+
+import { start_ms } from '../process/start_time.js';
+import { option_lines, options_of, replacement_line } from './source_text.mjs';
+import { stripe_history, stripe_kinds } from './stripe_model.mjs';
+import { targets_of } from './test_options.mjs';
+
+/** @typedef {import('./source_text.mjs').Draft} Draft */
+/**
+ * @typedef {object} Outcome  of one request
+ * @property {string} label  the key of the request in the draft's `left_out`
+ * @property {number} [status]  a refusal has none
+ * @property {boolean} is_success
+ * @property {string} [error]
+ * @property {import('../process/trial.js').Note[]} notes
+ * @property {{ statement: Statement, reply: Reply }[]} queries
+ * @property {Set<string>} effects  the changed tables, and the calls of other services
+ * @property {string[]} grown  the tables that have got a row
+ */
+/** @typedef {import('../servers/postgres_session.mjs').Statement} Statement */
+/** @typedef {import('../servers/postgres_steps.mjs').Reply} Reply */
+/** @typedef {{ draft: Draft, outcomes: Outcome[], rows: Record<string, Record<string, unknown>> }} Trial */
+
+const steps_max = 200;
+
+export class Trials {
+  count = 0;
+  /** @type {Outcome['notes']} */
+  #notes = [];
+  /** @type {object} */
+  #message = {};
+  /** @type {string[][]} */
+  #stripe_updates = [];
+  #redis_state = '';
+
+  /**
+   * @param {import('../project/project_host.mjs').ProjectHost} host
+   * @param {object} data  the module "netsplit:data"
+   * @param {{ file: string, database?: import('./trial_database.mjs').TrialDatabase, redis?: string }} setting
+   */
+  constructor(host, data, setting) {
+    this.host = host;
+    this.setting = setting;
+    host.process.configure(data, async (question) => {
+      if (question.wants_draft) return this.#message;
+      if (!question.notes) return setting.database?.query('', question);
+      return this.#notes.push(
+        ...question.notes.map((/** @type {string} */ text) => JSON.parse(text)),
+      );
+    });
+  }
+
+  /** @type {(draft: Draft) => Promise<Trial | undefined>} Returns nothing if the rows are invalid. */
+  async run(draft) {
+    const { file, database, redis = '' } = this.setting;
+    this.count += 1;
+    if (database && !(await database.start(draft))) return undefined;
+    const { options, labels } = options_of(draft);
+    const stripe = stripe_history(draft.kind === 'stripe' ? options.events : [], options.objects);
+    this.#message = {
+      source: option_lines(draft).join('\n'),
+      replace: Object.fromEntries(
+        Object.keys(draft.replace).map((name) => [name, replacement_line(draft, name)]),
+      ),
+      data: {
+        stripe,
+        stripe_kinds,
+        targets: targets_of(options, file).targets,
+        catalog: database?.catalog,
+      },
+    };
+    this.#stripe_updates = [];
+    this.#redis_state = redis;
+    /** @type {Trial} */
+    const trial = { draft, outcomes: [], rows: (await database?.first_rows()) ?? {} };
+    /** @type {object[]} One process serves all requests, because it takes long to load. */
+    let events = [];
+    for (const [i, label] of labels.entries()) {
+      const outcome = await this.#serve(events, i + 1, Math.min(i + 1, stripe.states.length));
+      if (outcome.status === undefined) events = [];
+      trial.outcomes.push({ ...outcome, label });
+    }
+    return trial;
+  }
+
+  /** @type {(events: object[], number: number, version: number) => Promise<Outcome>} */
+  async #serve(events, number, version) {
+    /** @type {Outcome} */
+    const outcome = {
+      label: '',
+      is_success: false,
+      notes: (this.#notes = []),
+      queries: [],
+      effects: new Set(),
+      grown: [],
+    };
+    /** @type {Record<string, any>[]} */
+    let pending = [];
+    /** @type {object | undefined} */
+    let event = {
+      request: number,
+      number,
+      now: start_ms + 900_000,
+      seed: number,
+      explains: true,
+      trial: this.count,
+    };
+    for (let steps = 0; event && steps < steps_max; ++steps) {
+      events.push(event);
+      for (const command of await this.host.answer('process', events)) {
+        if (command.refusal)
+          return { ...outcome, status: undefined, is_success: false, error: command.refusal };
+        if ('call' in command || 'timer' in command) pending.push(command);
+        if ('cancel' in command) pending = pending.filter(({ timer }) => timer !== command.cancel);
+        if (!command.response) continue;
+        const { status, _body, _report } = command.response;
+        const is_success = status < 400 && !/"(ok|success)":\s*false/.test(_body ?? '');
+        Object.assign(outcome, {
+          status,
+          is_success,
+          error: _report.error ?? (is_success ? undefined : _body || `the status is ${status}`),
+        });
+      }
+      const timers = pending.filter(
+        ({ delay_ms }) => outcome.status === undefined || delay_ms < 5000,
+      );
+      const next =
+        pending.find((one) => 'call' in one) ?? timers.sort((a, b) => a.delay_ms - b.delay_ms)[0];
+      pending = pending.filter((one) => one !== next);
+      event =
+        next &&
+        ('call' in next
+          ? { call: next.call, ...(await this.#answer(next, outcome, version)) }
+          : { timer: next.timer });
+    }
+    for (const { table, has_grown } of (await this.setting.database?.changes()) ?? []) {
+      outcome.effects.add(table);
+      if (has_grown) outcome.grown.push(table);
+    }
+    if (outcome.status === undefined) outcome.error = 'the handler does not respond';
+    return outcome;
+  }
+
+  /** @type {(call: Record<string, any>, outcome: Outcome, version: number) => Promise<object>} */
+  async #answer({ to, message, fields }, outcome, version) {
+    const { database } = this.setting;
+    if (message === 'Perform') outcome.effects.add(fields.action);
+    if (to === 'stripe') {
+      if (message === 'Perform') this.#stripe_updates.push([fields.action, fields.id]);
+      return { result: { _version: version, _updates: [...this.#stripe_updates] } };
+    }
+    if (to === 'redis') {
+      const { state, result } = await this.host.answer('redis', {
+        state: this.#redis_state,
+        request: fields._payload,
+      });
+      if (state !== this.#redis_state) outcome.effects.add('redis');
+      this.#redis_state = state;
+      return { result: { _payload: result } };
+    }
+    if (to !== 'db') return { result: null };
+    if (!database) return { failure: 'connection closed' };
+    if (message === 'Close') return { result: await database.close(fields._connection) };
+    const { statement, inputs } = this.host.contents.get(fields._payload);
+    const reply = await database.query(fields._connection, statement, inputs.statement_ms);
+    outcome.queries.push({ statement, reply });
+    return { result: reply };
+  }
+}
