@@ -14,7 +14,7 @@ import { hash_of } from './contents.mjs';
 const other_serials_min = 1e8; // see core/script/parts/generated_values.js
 
 /** @type {(rows: string[], removed: string[]) => string[]} A table may have equal rows. */
-export function without(rows, removed) {
+function without(rows, removed) {
   const counts = new Map();
   for (const row of removed) counts.set(row, (counts.get(row) ?? 0) + 1);
   return rows.filter((row) => counts.set(row, (counts.get(row) ?? 0) - 1).get(row) < 0);
@@ -25,16 +25,21 @@ function plain_value(text, type) {
   if (type === 'bool') return text === 't';
   if (/^(int\d|float\d|numeric)$/.test(type)) {
     const digits = text.replace(/\.0*$|(\.\d*[1-9])0+$/, '$1');
-    return Number.isSafeInteger(Number(digits)) && !digits.includes('.') ? Number(digits) : { decimal: digits };
+    return Number.isSafeInteger(Number(digits)) && !digits.includes('.')
+      ? Number(digits)
+      : { decimal: digits };
   }
   const [, date, time, fraction = ''] = /^(\S+) ([\d:]+)(?:\.(\d+))?(?:\+00)?$/.exec(text) ?? [];
   if (type.startsWith('timestamp') && date) return `${date}T${time}.${fraction.padEnd(3, '0')}Z`;
   return type.startsWith('json') || type.startsWith('_') ? JSON.parse(text) : text;
 }
 
+/** @param {Table} table  whose rows exclude those of the tables that inherit from it */
+const own_rows = ({ sql, partitions }) => (partitions.length > 0 ? sql : `ONLY ${sql}`);
+
 export class PostgresData {
   /** @type {Set<number>} The tables that may differ from `#restored`, even if only in their layout. */
-  dirty = new Set();
+  #dirty = new Set();
   /** @type {Data} */
   #restored = { tables: {}, sequences: {} };
   /** @type {Map<number, string[]>} */
@@ -50,7 +55,9 @@ export class PostgresData {
   constructor(admin, tables) {
     this.#admin = admin;
     /** @type {Map<number, Table>} A partition leads to its table. */
-    this.tables = new Map(tables.flatMap((table) => [table.oid, ...table.partitions].map((oid) => [oid, table])));
+    this.tables = new Map(
+      tables.flatMap((table) => [table.oid, ...table.partitions].map((oid) => [oid, table])),
+    );
   }
 
   /** @param {number} oid */
@@ -67,12 +74,16 @@ export class PostgresData {
 
   /** @type {(oids: number[]) => Promise<string[][]>} */
   #rows(oids) {
-    return this.#columns(oids.map((oid) => `SELECT ROW(t.*)::text FROM ${this.table(oid).sql} t`));
+    return this.#columns(
+      oids.map((oid) => `SELECT ROW(t.*)::text FROM ${own_rows(this.table(oid))} t`),
+    );
   }
 
   /** @type {(names: string[]) => Promise<Data['sequences']>} */
   async read_sequences(names) {
-    const values = await this.#columns(names.map((name) => `SELECT last_value || ',' || is_called FROM ${name}`));
+    const values = await this.#columns(
+      names.map((name) => `SELECT last_value || ',' || is_called FROM ${name}`),
+    );
     return Object.fromEntries(names.map((name, i) => [name, values[i][0]]));
   }
 
@@ -82,14 +93,17 @@ export class PostgresData {
    */
   async read_initial() {
     const oids = [...new Set([...this.tables.values()].map(({ oid }) => oid))];
-    for (const [i, rows] of (await this.#rows(oids)).entries()) this.#initial_rows.set(oids[i], rows);
-    const { rows } = await this.#admin.query(`SELECT format('%I.%I', schemaname, sequencename) AS name,
+    for (const [i, rows] of (await this.#rows(oids)).entries())
+      this.#initial_rows.set(oids[i], rows);
+    const { rows } = await this.#admin
+      .query(`SELECT format('%I.%I', schemaname, sequencename) AS name,
       max_value > 1e9 AS is_wide FROM pg_sequences ORDER BY 1`);
     const sequences = await this.read_sequences(rows.map((/** @type {any} */ { name }) => name));
     const others = { ...sequences };
-    for (const [i, { name, is_wide }] of rows.entries()) if (is_wide) others[name] = `${other_serials_min + 10_000 * i},true`;
+    for (const [i, { name, is_wide }] of rows.entries())
+      if (is_wide) others[name] = `${other_serials_min + 10_000 * i},true`;
     this.#restored = { tables: {}, sequences };
-    this.dirty = new Set(oids);
+    this.#dirty = new Set(oids);
     return { usual: this.#restored, other: { tables: {}, sequences: others } };
   }
 
@@ -111,10 +125,17 @@ export class PostgresData {
       const after = [...without(before, change.removed), ...change.added];
       const initial = this.#initial_rows.get(oids[i]) ?? [];
       tables[oids[i]] = { removed: without(initial, after), added: without(after, initial) };
-      if (tables[oids[i]].removed.length + tables[oids[i]].added.length === 0) delete tables[oids[i]];
+      if (tables[oids[i]].removed.length + tables[oids[i]].added.length === 0)
+        delete tables[oids[i]];
       return change;
     });
     return { tables, changes };
+  }
+
+  /** @param {number} oid  of a table that a statement may have written */
+  forget_table(oid) {
+    this.#dirty.add(this.table(oid).oid);
+    this.forget_sequences(this.table(oid).sequences);
   }
 
   /** @param {string[]} names  of the sequences that a statement may have advanced */
@@ -132,12 +153,13 @@ export class PostgresData {
   async restore(data) {
     const old = this.#restored;
     for (const oid of Object.keys({ ...old.tables, ...data.tables }).map(Number))
-      if (hash_of(old.tables[oid] ?? null) !== hash_of(data.tables[oid] ?? null)) this.dirty.add(oid);
-    const tables = [...this.dirty].map((oid) => this.table(oid));
-    this.dirty.clear();
+      if (hash_of(old.tables[oid] ?? null) !== hash_of(data.tables[oid] ?? null))
+        this.#dirty.add(oid);
+    const tables = [...this.#dirty].map((oid) => this.table(oid));
+    this.#dirty.clear();
     this.#restored = data;
     if (tables.length > 0) {
-      await this.#admin.query(tables.map(({ sql }) => `DELETE FROM ${sql}`).join(';'));
+      await this.#admin.query(tables.map((table) => `DELETE FROM ${own_rows(table)}`).join(';'));
       await this.#admin.query(`VACUUM (INDEX_CLEANUP ON) ${tables.map(({ sql }) => sql)}`);
     }
     const statements = [
@@ -157,8 +179,12 @@ export class PostgresData {
   /** @type {(table: Table, rows: string[]) => string[]} */
   #insertion(table, rows) {
     if (rows.length === 0) return [];
-    const columns = table.columns.filter((one) => !one.is_generated).map(({ name }) => this.#admin.escapeIdentifier(name));
-    return [`INSERT INTO ${table.sql} (${columns}) OVERRIDING SYSTEM VALUE SELECT ${columns} FROM ${this.#source(table, rows)}`];
+    const columns = table.columns
+      .filter((one) => !one.is_generated)
+      .map(({ name }) => this.#admin.escapeIdentifier(name));
+    return [
+      `INSERT INTO ${table.sql} (${columns}) OVERRIDING SYSTEM VALUE SELECT ${columns} FROM ${this.#source(table, rows)}`,
+    ];
   }
 
   /** @type {(oid: number, rows: string[]) => Promise<Record<string, unknown>[]>} By the labels of the columns. */
@@ -176,7 +202,10 @@ export class PostgresData {
         types: { getTypeParser: () => String },
       });
       for (const [i, row] of unknown.entries()) {
-        const values = table.columns.map(({ label, base_type }, j) => [label, texts[i][j] && plain_value(texts[i][j], base_type)]);
+        const values = table.columns.map(({ label, base_type }, j) => [
+          label,
+          texts[i][j] && plain_value(texts[i][j], base_type),
+        ]);
         this.#records.set(oid + row, Object.fromEntries(values));
       }
     }

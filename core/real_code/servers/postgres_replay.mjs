@@ -1,7 +1,6 @@
 // Brings the private PostgreSQL to the end of a path, and takes one more step there. A path is the
 // data at the last time when no transaction was open, and the operations since then.
 
-import { setTimeout as sleep } from 'node:timers/promises';
 import { InputError } from '../project/input.mjs';
 import { hash_of } from './contents.mjs';
 import { PostgresSession } from './postgres_session.mjs';
@@ -13,21 +12,32 @@ import { PostgresSession } from './postgres_session.mjs';
  * @property {'start' | 'resume' | 'close'} kind
  * @property {Statement} [statement]  this and the next two are for "start"
  * @property {import('./postgres_session.mjs').Inputs} [inputs]
- * @property {boolean} [detects_deadlocks]
+ * @property {string[]} [sequences]  that the statement may advance, besides those of its tables
  * @property {boolean} [skips_pauses]
  * @property {string} [outcome]  the hash of what the operation did the first time
  */
 /** @typedef {{ base: import('./postgres_data.mjs').Data, operations: Operation[] }} Path */
 /** @typedef {'ended' | 'paused' | 'waiting'} Progress */
 
+// Some waits have no notice, such as that of a deferrable transaction for its snapshot.
+const poll_ms = 50;
+
 /** @param {number} time_ms */
 const sql_time = (time_ms) => `'${new Date(time_ms).toISOString()}'`;
 
 /** @type {(blockers: Map<number, number[]>, pid: number) => boolean} */
-export function is_in_cycle(blockers, pid) {
+function is_in_cycle(blockers, pid) {
   const reached = new Set(blockers.get(pid));
   for (const one of reached) for (const next of blockers.get(one) ?? []) reached.add(next);
   return reached.has(pid);
+}
+
+/** @type {(operations: Operation[], operation: Operation) => Operation | undefined} Of its statement. */
+export function start_of(operations, operation) {
+  const earlier = operations.includes(operation)
+    ? operations.slice(0, operations.indexOf(operation))
+    : operations;
+  return [...earlier, operation].findLast((one) => one.slot === operation.slot && one.statement);
 }
 
 export class PostgresReplay {
@@ -37,70 +47,77 @@ export class PostgresReplay {
   #position;
   /** @type {Map<PostgresSession, string>} The user of each connection. */
   #connections = new Map();
-  /** @type {Set<PostgresSession>} */
-  #detectors = new Set();
 
   /**
    * @param {import('./postgres_server.mjs').Postgres} postgres
    * @param {import('./postgres_data.mjs').PostgresData} data
-   * @param {(oid: number) => void} on_write
    */
-  constructor(postgres, data, on_write) {
+  constructor(postgres, data) {
     this.postgres = postgres;
     this.data = data;
-    this.on_write = on_write;
   }
 
   /** @type {(statement: Statement) => Promise<[PostgresSession, string[]]>} With what sets it up. */
   async unused_session({ user = 'postgres', settings = {} }) {
     const { admin } = this.postgres;
     const used = [...this.sessions.values()];
-    let [session] = [...this.#connections].find(([one, name]) => name === user && !used.includes(one)) ?? [];
+    let [session] =
+      [...this.#connections].find(([one, name]) => name === user && !used.includes(one)) ?? [];
     if (!session) {
-      session = new PostgresSession(await this.postgres.connect(user), admin, this.on_write);
+      session = new PostgresSession(await this.postgres.connect(user), admin, (oid) =>
+        this.data.forget_table(oid),
+      );
       this.#connections.set(session, user);
       await admin.query(`SELECT pg_advisory_lock(netsplit.gate(1), ${session.pid})`);
     }
-    const setup = Object.entries(settings).map((entry) => `SELECT set_config(${entry.map((text) => admin.escapeLiteral(text))}, false)`);
+    const setup = Object.entries(settings).map(
+      (entry) => `SELECT set_config(${entry.map((text) => admin.escapeLiteral(text))}, false)`,
+    );
     return [session, setup];
   }
 
   /** @returns {Promise<Map<number, number[]>>} The processes for which each running session waits. */
   async blockers() {
-    const pids = [...this.sessions.values()].filter((one) => one.is_running).map(({ pid }) => pid);
+    const pids = [...this.sessions.values()]
+      .filter((one) => one.is_running && !one.pause)
+      .map(({ pid }) => pid);
     if (pids.length === 0) return new Map();
-    const { rows } = await this.postgres.admin.query(`SELECT pid, pg_blocking_pids(pid) AS others FROM unnest(ARRAY[${pids}]) pid`);
+    const { rows } = await this.postgres.admin.query(`SELECT pid,
+      pg_blocking_pids(pid) || pg_safe_snapshot_blocking_pids(pid) AS others FROM unnest(ARRAY[${pids}]) pid`);
     return new Map(rows.map((/** @type {any} */ { pid, others }) => [pid, others]));
   }
 
   /** @type {(session: PostgresSession) => Promise<Progress>} */
   async #settle(session) {
-    if (this.sessions.size === 1) await session.progress;
-    for (let polls = 0; ;) {
-      if (session.is_running && !session.pause) await Promise.race([session.progress, sleep(1)]);
-      if (!session.is_running) return 'ended';
-      if (session.pause) return 'paused';
+    const { pid } = session;
+    while (session.is_running && !session.pause) {
+      let timer;
+      await new Promise((resolve) => {
+        session.progress.then(resolve);
+        session.on_wait = () => resolve(undefined);
+        timer = setTimeout(resolve, poll_ms);
+      });
+      clearTimeout(timer);
+      if (!session.is_running || session.pause) break;
       const blockers = await this.blockers();
-      const is_blocked = blockers.get(session.pid)?.some((pid) => pid !== this.postgres.admin.processID);
-      // A session that detects deadlocks gets the time to do so.
-      const may_fail = this.#detectors.has(session) && (++polls < 5 || is_in_cycle(blockers, session.pid));
-      if (is_blocked && !may_fail) break;
+      const is_blocked = blockers.get(pid)?.some((one) => one !== this.postgres.admin.processID);
+      if (is_blocked && !is_in_cycle(blockers, pid)) {
+        session.stop();
+        return 'waiting';
+      }
     }
-    session.stop();
-    return 'waiting';
+    return session.is_running ? 'paused' : 'ended';
   }
 
   /** @type {(operation: Operation) => Promise<PostgresSession>} */
-  async #start({ slot, statement = { sql: '' }, inputs, detects_deadlocks }) {
+  async #start({ slot, statement = { sql: '' }, inputs, sequences = [] }) {
     const known = this.sessions.get(slot);
     const [session, setup] = known ? [known, []] : await this.unused_session(statement);
     this.sessions.set(slot, session);
-    if (detects_deadlocks) {
-      setup.push('CALL netsplit.detect_deadlocks()');
-      this.#detectors.add(session);
-    }
+    this.data.forget_sequences(sequences);
     const { transaction_ms = 0, statement_ms = 0, seed = 0 } = inputs ?? {};
-    setup.push(`SET seed TO ${seed.toFixed(12)}; SET netsplit.transaction_time TO ${sql_time(transaction_ms)};
+    setup.push(`SET seed TO ${seed.toFixed(12)};
+      SET netsplit.transaction_time TO ${sql_time(transaction_ms)};
       SET netsplit.statement_time TO ${sql_time(statement_ms)};
       SET netsplit.pauses TO '${session.response.status === 'I' ? 'all' : 'functions'}'`);
     session.send(statement, setup);
@@ -112,7 +129,6 @@ export class PostgresReplay {
     const session = /** @type {PostgresSession} */ (this.sessions.get(slot));
     await session.reset();
     this.sessions.delete(slot);
-    this.#detectors.delete(session);
   }
 
   /** @type {(operation: Operation) => Promise<{ progress: Progress, outcome: string }>} */
@@ -121,7 +137,8 @@ export class PostgresReplay {
       await this.#close(operation.slot);
       return { progress: 'ended', outcome: 'ended' };
     }
-    const session = operation.kind === 'start' ? await this.#start(operation) : this.sessions.get(operation.slot);
+    const session =
+      operation.kind === 'start' ? await this.#start(operation) : this.sessions.get(operation.slot);
     if (!session) throw new Error('only an open session can resume');
     if (operation.kind === 'resume') await session.resume();
     let progress = await this.#settle(session);
@@ -129,7 +146,10 @@ export class PostgresReplay {
       await session.resume();
       progress = await this.#settle(session);
     }
-    return { progress, outcome: progress === 'ended' ? `ended ${hash_of(session.response)}` : progress };
+    return {
+      progress,
+      outcome: progress === 'ended' ? `ended ${hash_of(session.response)}` : progress,
+    };
   }
 
   /** Ends all transactions without a commit. */
@@ -137,7 +157,19 @@ export class PostgresReplay {
     this.#position = undefined;
     // A waiter must be cancelled before its lock becomes free.
     const is_running = (/** @type {number} */ slot) => Number(this.sessions.get(slot)?.is_running);
-    for (const slot of [...this.sessions.keys()].sort((a, b) => is_running(b) - is_running(a))) await this.#close(slot);
+    for (const slot of [...this.sessions.keys()].sort((a, b) => is_running(b) - is_running(a)))
+      await this.#close(slot);
+  }
+
+  /** @type {<T>(read: () => Promise<T>) => Promise<T>} Reads as the administrator, despite LOCK TABLE. */
+  async unblocked(read) {
+    try {
+      return await read();
+    } catch (/** @type {any} */ error) {
+      if (error.code !== '55P03') throw error;
+      await this.leave();
+      return read();
+    }
   }
 
   /**
@@ -155,9 +187,11 @@ export class PostgresReplay {
     let irregular;
     for (const earlier of operations.slice(done.length)) {
       const { progress, outcome } = await this.#perform(earlier);
-      if (outcome !== earlier.outcome) irregular ??= operations.findLast((one, i) => one.slot === earlier.slot && one.statement && i <= operations.indexOf(earlier))?.statement;
+      if (outcome !== earlier.outcome) irregular ??= start_of(operations, earlier)?.statement;
       if (!earlier.outcome?.startsWith(progress))
-        throw new InputError(`PostgreSQL does not take the same locks each time for: ${irregular?.sql}`);
+        throw new InputError(
+          `PostgreSQL does not take the same locks each time for: ${irregular?.sql}`,
+        );
     }
     const { progress, outcome } = await this.#perform(operation);
     operation.outcome ??= outcome;

@@ -24,7 +24,8 @@ import { with_simulated_clock } from './sql_text.mjs';
  * @property {string} status  "I" outside a transaction block, "T" inside, and "E" in a failed one
  */
 
-const error_fields = 'severity code message detail hint schema table column constraint routine'.split(' ');
+const error_fields =
+  'severity code message detail hint schema table column constraint routine'.split(' ');
 const report_code = 'NS000'; // see prelude.sql
 
 export class PostgresSession {
@@ -39,6 +40,8 @@ export class PostgresSession {
   is_stopped = false;
   /** @type {Promise<void>} Resolves when the statement ends or pauses. */
   progress = Promise.resolve();
+  /** Is called when the statement waits for a lock, and has found no deadlock. */
+  on_wait = () => {};
 
   #client;
   #admin;
@@ -60,21 +63,30 @@ export class PostgresSession {
     const listeners = {
       parameterDescription: ({ dataTypeIDs }) => (this.response.parameters = dataTypeIDs),
       rowDescription: ({ fields }) => {
-        this.#result.fields = fields.map((/** @type {any} */ one) => ({ name: one.name, type: one.dataTypeID }));
-        this.table ??= fields[0]?.tableID;
+        this.#result.fields = fields.map((/** @type {any} */ one) => ({
+          name: one.name,
+          type: one.dataTypeID,
+        }));
+        this.table ||= fields[0]?.tableID;
       },
       dataRow: ({ fields }) => this.#result.rows.push(fields),
       commandComplete: ({ text }) => this.#end_result(text),
-      copyInResponse: () => client.connection.sendCopyFail('Netsplit does not support COPY'),
+      copyInResponse: () => client.connection.sendCopyFail('not supported'),
       errorMessage: (error) => {
         this.response.error = Object.fromEntries(error_fields.map((name) => [name, error[name]]));
         if (error.code === '40P01') delete this.response.error.detail; // it names real processes
       },
-      notice: ({ code, message }) => code === report_code && this.#note(message, on_write),
+      notice: ({ code, message, routine }) => {
+        if (code === report_code) this.#note(message, on_write);
+        else if (routine === 'ProcSleep' && message.includes('still waiting')) this.on_wait();
+      },
     };
     client.connection.removeAllListeners().on('error', () => {});
     for (const [name, listener] of Object.entries(listeners))
-      client.connection.on(name, (/** @type {any} */ message) => this.#unanswered === 1 && listener(message));
+      client.connection.on(
+        name,
+        (/** @type {any} */ message) => this.#unanswered === 1 && listener(message),
+      );
     client.connection.on('readyForQuery', (/** @type {{ status: string }} */ { status }) => {
       if (--this.#unanswered > 0) return;
       if (this.#result.fields && !this.response.error) this.#end_result(''); // of a description
@@ -97,9 +109,9 @@ export class PostgresSession {
   #note(report, on_write) {
     const [kind, oid] = report.split(' ');
     this.reports.add(report);
-    if (kind === 'write') {
+    if (kind === 'write' || kind === 'row') {
       on_write(Number(oid));
-      this.table ??= Number(oid);
+      this.table ||= Number(oid);
     } else if (kind === 'pause' || kind === 'commit') {
       this.pause = kind;
       this.#notify();
@@ -125,7 +137,9 @@ export class PostgresSession {
     connection.stream.cork();
     for (const preparation of preparations) connection.query(preparation);
     if (values || is_description) {
-      const bytes = values?.map((one) => (one && typeof one === 'object' ? Buffer.from(one.hex, 'hex') : one));
+      const bytes = values?.map((one) =>
+        one && typeof one === 'object' ? Buffer.from(one.hex, 'hex') : one,
+      );
       connection.parse({ text, types });
       if (bytes) connection.bind({ values: bytes });
       connection.describe({ type: bytes ? 'P' : 'S' });

@@ -53,6 +53,27 @@ END $$;
 CREATE FUNCTION pg_catalog.gen_random_uuid() RETURNS uuid
   RETURN overlay(overlay(md5(random()::text) PLACING '4' FROM 13) PLACING 'a' FROM 17)::uuid;
 
+-- Newer versions have more functions that draw from the generator of random().
+DO $$ DECLARE one record; BEGIN
+  FOR one IN SELECT oid, proname, pronargs FROM pg_proc WHERE pronargs > 0
+    AND proname IN ('random', 'random_normal')
+  LOOP
+    EXECUTE format('ALTER FUNCTION %s RENAME TO real_%s', one.oid::regprocedure, one.proname);
+    EXECUTE format('CREATE FUNCTION pg_catalog.%s(%s) RETURNS %s LANGUAGE sql
+        AS ''SELECT random(); SELECT real_%1$s(%4$s)''',
+      one.proname, pg_get_function_arguments(one.oid), pg_get_function_result(one.oid),
+      (SELECT string_agg('$' || i, ',') FROM generate_series(1, one.pronargs) i));
+  END LOOP;
+  IF to_regprocedure('uuidv7()') IS NULL THEN RETURN; END IF;
+  ALTER FUNCTION pg_catalog.uuidv4() RENAME TO real_uuidv4;
+  ALTER FUNCTION pg_catalog.uuidv7() RENAME TO real_uuidv7;
+  ALTER FUNCTION pg_catalog.uuidv7(interval) RENAME TO real_uuidv7;
+  CREATE FUNCTION pg_catalog.uuidv4() RETURNS uuid RETURN gen_random_uuid();
+  CREATE FUNCTION pg_catalog.uuidv7(shift interval DEFAULT '0') RETURNS uuid
+    RETURN (lpad(to_hex((1000 * extract(epoch FROM clock_timestamp() + shift))::int8), 12, '0')
+      || '7' || substr(gen_random_uuid()::text, 16))::uuid;
+END $$;
+
 -- The search lets other requests run between any two statements anyway.
 CREATE FUNCTION pg_catalog.pg_sleep(float8) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
 
@@ -97,8 +118,11 @@ BEGIN
   RETURN NULL;
 END $$;
 
-CREATE PROCEDURE netsplit.detect_deadlocks() SECURITY DEFINER LANGUAGE sql
-  AS $$ SET deadlock_timeout = '1ms' $$;
+-- A session that waits for a lock looks for a deadlock at once, and then tells its client. The victim
+-- is therefore always the session that closes the cycle.
+ALTER DATABASE postgres SET deadlock_timeout = '1ms';
+ALTER DATABASE postgres SET log_lock_waits = on;
+ALTER DATABASE postgres SET client_min_messages = log;
 
 CREATE ROLE postgres LOGIN CREATEROLE;
 ALTER DATABASE postgres OWNER TO postgres;

@@ -53,10 +53,35 @@ export function with_simulated_clock(sql) {
   return edited(sql, edits);
 }
 
-const data_keywords = ['select', 'insert', 'update', 'delete', 'merge', 'perform', 'execute', 'lock'];
+export const timeouts = [
+  'statement',
+  'lock',
+  'transaction',
+  'idle_session',
+  'idle_in_transaction_session',
+].map((name) => `${name}_timeout`);
 
-/** @type {(tokens: Token[]) => boolean} */
-const touches_data = (tokens) => tokens.some(({ text }) => data_keywords.includes(text.toLowerCase()));
+/** @type {(name: string) => string} A timeout counts real time, so it becomes a setting without effect. */
+export const harmless_setting = (name) =>
+  timeouts.includes(name.toLowerCase()) ? `netsplit.${name.toLowerCase()}` : name;
+
+const before_setting =
+  /(^|; |\b(begin|then|else|loop) )(re)?set( local| session)?$|\bset_config \($/;
+
+/** @type {(sql: string) => string} */
+export function without_timeouts(sql) {
+  if (!/_timeout/i.test(sql)) return sql;
+  const tokens = tokens_of(sql);
+  const edits = tokens.flatMap(({ start, end, text }, i) => {
+    const before = tokens.slice(Math.max(i - 3, 0), i).map((one) => one.text.toLowerCase());
+    if (!before_setting.test(before.join(' '))) return [];
+    return [/** @type {Edit} */ ([start, text.replace(/[\w.]+/, harmless_setting), end - start])];
+  });
+  return edited(sql, edits);
+}
+
+const data_keywords =
+  'select insert update delete merge truncate table perform execute lock open fetch'.split(' ');
 
 /** @type {(tokens: Token[], from: number, last_word: string) => number} The index after that word. */
 function end_of_clause(tokens, from, last_word) {
@@ -77,36 +102,57 @@ const clause_ends = {
 
 /**
  * Inserts a pause before each statement of a function's body that reads or writes data. The pauses
- * add no lines, and leave FOUND and ROW_COUNT as they are.
- * @type {(body: string, language: 'plpgsql' | 'sql') => string}
+ * add no lines, and leave FOUND and ROW_COUNT as they are. `readers` are the names of the functions
+ * that read data, but have no pauses of their own.
+ * @type {(body: string, language: 'plpgsql' | 'sql', readers?: string[]) => string}
  */
-export function with_pauses(body, language) {
+export function with_pauses(body, language, readers = []) {
   const tokens = tokens_of(body);
+  const words = tokens.map(({ text }) => text.toLowerCase());
+  const data_words = new Set([
+    ...data_keywords,
+    ...readers.flatMap((name) => [name, `"${name.toLowerCase()}"`]),
+  ]);
   /** @type {Edit[]} */
   const edits = [];
+  /** @type {boolean[]} For each open CASE, whether its branches have conditions instead of values. */
+  const cases = [];
   let is_declaring = false;
-  for (let i = 0; i < tokens.length;) {
-    const word = tokens[i].text.toLowerCase();
-    if (['declare', 'begin', 'else', 'loop', 'exception', ';'].includes(word)) {
+  for (let i = 0, end = 0; i < tokens.length; i = end) {
+    const word = words[i];
+    if (['declare', 'begin', 'else', 'loop', 'exception', ';', '#'].includes(word)) {
       is_declaring = word === 'declare';
-      i += 1;
+      end = i + (word === '#' ? 3 : 1); // an option, such as #variable_conflict use_column
       continue;
     }
-    const end = end_of_clause(tokens, i, clause_ends[word] ?? ';');
-    if (word !== 'when' && touches_data(tokens.slice(i, end))) {
-      let pause = 'ASSERT netsplit.pause(); ';
-      if (language === 'sql') pause = 'SELECT netsplit.pause(); ';
-      else if (is_declaring) pause = `netsplit_${i} boolean := netsplit.pause(); `;
-      else if (word.startsWith('els')) pause = 'ELSIF NOT netsplit.pause() THEN ';
-      const has_label = tokens[i - 1]?.text === '>>';
-      edits.push([tokens[has_label ? i - 3 : i].start, pause]);
+    end = end_of_clause(tokens, i, clause_ends[word] ?? ';');
+    if (word === 'case') cases.push(words[i + 1] === 'when');
+    if (word === 'end' && words[i + 1] === 'case') cases.pop();
+    const clause = words.slice(i, end);
+    if (['<<', 'end'].includes(word) || !clause.some((one) => data_words.has(one))) continue;
+    const { start } = tokens[i];
+    if (language === 'sql') {
+      edits.push([start, 'SELECT netsplit.pause(); ']);
+    } else if (is_declaring) {
+      if (clause.includes('cursor')) data_words.add(word);
+      else edits.push([start, `netsplit_${i} boolean := netsplit.pause(); `]);
+    } else if (word === 'while') {
+      edits.push([start, 'LOOP ASSERT netsplit.pause(); EXIT WHEN (', word.length]);
+      edits.push([tokens[end - 1].start, ') IS NOT TRUE;', 'loop'.length]);
+    } else if (['elsif', 'elseif', 'when'].includes(word)) {
+      if (word !== 'when' || cases.at(-1))
+        edits.push([start, `${word} NOT netsplit.pause() THEN `]);
+    } else {
+      edits.push([
+        words[i - 1] === '>>' ? tokens[i - 3].start : start,
+        'ASSERT netsplit.pause(); ',
+      ]);
     }
-    i = end;
   }
   return edited(body, edits);
 }
 
-/** @type {(sql: string) => { stmt: object }[]} */
+/** @type {(sql: string) => { stmt: Record<string, any> }[]} */
 export function parsed_sql(sql) {
   try {
     return parser.parseSync(sql).stmts;
@@ -115,5 +161,17 @@ export function parsed_sql(sql) {
   }
 }
 
-/** @type {(sql: string) => string[]} The kind of each statement, such as "SelectStmt". */
-export const statement_kinds = (sql) => parsed_sql(sql).map(({ stmt }) => Object.keys(stmt)[0]);
+/** @type {Map<string, string[]>} */
+const known_kinds = new Map();
+
+/** @type {(sql: string) => string[]} Such as "SelectStmt". A SET for one transaction is left out. */
+export function statement_kinds(sql) {
+  const kinds =
+    known_kinds.get(sql) ??
+    parsed_sql(sql).flatMap(({ stmt }) => {
+      const { is_local, name } = stmt.VariableSetStmt ?? {};
+      return is_local || name === 'TRANSACTION' ? [] : Object.keys(stmt);
+    });
+  known_kinds.set(sql, kinds);
+  return kinds;
+}

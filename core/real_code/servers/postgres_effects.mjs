@@ -1,0 +1,304 @@
+// Runs one operation at the end of a path, and observes its effect: the reply, the committed data,
+// the waiters that it has released, and any reason why no proof can rest on it. A pattern here only
+// selects what to look at, so a needless match costs time or a proof, but never a finding.
+
+import { InputError } from '../project/input.mjs';
+import { hash_of } from './contents.mjs';
+import { add_hooks } from './postgres_hooks.mjs';
+import { start_of } from './postgres_replay.mjs';
+import { harmless_setting, statement_kinds, without_timeouts } from './sql_text.mjs';
+
+/** @typedef {import('./postgres_replay.mjs').Operation} Operation */
+/** @typedef {import('./postgres_session.mjs').PostgresSession} PostgresSession */
+/** @typedef {import('./postgres_session.mjs').Statement} Statement */
+/** @typedef {import('./postgres_steps.mjs').Session} Session */
+/**
+ * @typedef {object} ReplyNotes
+ * @property {string[]} written  the tables in which the transaction has committed rows
+ * @property {string} [table]  the first one of the statement
+ * @property {boolean} [is_held]  the session stays open, because of a transaction or a lock
+ * @property {boolean} [has_drawn]  a random number
+ * @property {boolean} [is_transient]  the error is a deadlock or a serialization failure
+ * @property {Record<string, string>} [settings]  of the connection, if they may have changed
+ */
+/** @typedef {import('./postgres_session.mjs').Response & ReplyNotes} Reply */
+/**
+ * `clock_ms` is the time of the latest write that has read the clock.
+ * @typedef {import('./postgres_data.mjs').Data & { clock_ms: number }} Committed
+ */
+/**
+ * @typedef {object} Cause
+ * @property {import('./postgres_replay.mjs').Path} path
+ * @property {Committed} data  at the end of the path
+ * @property {Session} session
+ * @property {Operation} operation
+ */
+/**
+ * @typedef {object} Effect
+ * @property {import('./postgres_replay.mjs').Progress} progress
+ * @property {Committed} data
+ * @property {import('./postgres_data.mjs').Change[]} changes
+ * @property {number[]} ready  the slots of the sessions that wait for nothing
+ * @property {number[]} tables  that the session may have written
+ * @property {boolean} [is_unfinished]  more than the commit of the statement is left
+ * @property {boolean} [uses_inputs]  it has read the clock or the seed, or may still do so
+ * @property {boolean} [has_committed]  a write
+ * @property {Reply} [reply]
+ * @property {number} [transaction_ms]
+ * @property {Operation} [release]  has closed the session
+ * @property {string} [doubt]
+ */
+
+const data_kinds = /^(Select|Insert|Update|Delete|Merge|Call)Stmt$/;
+const lasting_setting =
+  /set_config(?![^;]*true\s*\))|(;|\bbegin|\bthen)\s*(re)?set\s+(?!local|transaction|constraints)/i;
+const real_time = /'(now|today|tomorrow|yesterday)'/i;
+
+const holdings_query = `SELECT FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid()
+  UNION ALL SELECT FROM pg_class WHERE relnamespace = pg_my_temp_schema()
+  UNION ALL SELECT FROM pg_prepared_statements UNION ALL SELECT FROM pg_cursors WHERE is_holdable`;
+
+/** @param {Statement} [statement] */
+const excerpt = (statement) =>
+  `"${statement?.sql
+    .replace(/\s+/g, ' ')
+    .trim()
+    .replace(/^(.{60}).+/u, '$1…')}"`;
+
+/** @param {Statement} [statement] */
+const irregularity = (statement) => `${excerpt(statement)} does not do the same each time`;
+
+/** @type {(live: PostgresSession, word: string) => string[]} What follows the word in its reports. */
+const reported = ({ reports }, word) =>
+  [...reports].filter((one) => one.startsWith(`${word} `)).map((one) => one.slice(word.length + 1));
+
+/** @type {(live: PostgresSession, statement: Statement, is_new: boolean) => void} */
+function refuse_unsupported(live, statement, is_new) {
+  const [command] = reported(live, 'schema');
+  if (command) {
+    const advice = command.startsWith('REFRESH')
+      ? 'test with a plain view'
+      : 'move that statement into a migration';
+    throw new InputError(
+      `the handler runs ${command}, but Netsplit keeps the schema as it is; ${advice}`,
+    );
+  }
+  if (statement_kinds(statement.sql).some((kind) => ['CopyStmt', 'ListenStmt'].includes(kind)))
+    throw new InputError(
+      `the handler runs ${excerpt(statement)}, but Netsplit supports neither COPY nor LISTEN`,
+    );
+  if (is_new && /^(currval|lastval)/.test(live.response.error?.routine ?? ''))
+    throw new InputError(
+      `${excerpt(statement)} reads an id that an earlier transaction has drawn, which Netsplit does not support; use INSERT with RETURNING`,
+    );
+}
+
+export class PostgresEffects {
+  /** @type {Set<string>} The effects that a second execution has confirmed. */
+  #confirmed = new Set();
+  /** @type {Map<string, Reply>} */
+  #descriptions = new Map();
+  /** @type {import('./postgres_hooks.mjs').Traits} */
+  #traits = { code: '', unpausable: [], has_deferred_triggers: false, roles: [] };
+  /** @type {Map<string, boolean>} Whether the code of the schema matches each pattern. */
+  #matches = new Map();
+  /** @type {string[]} */
+  #sequences = [];
+  /** @type {string[]} */
+  #sequences_of_code = [];
+  #replay;
+
+  /** @param {import('./postgres_replay.mjs').PostgresReplay} replay */
+  constructor(replay) {
+    this.#replay = replay;
+  }
+
+  /** @type {(tables: import('./catalog.mjs').Table[], sequences: string[]) => Promise<void>} */
+  async start(tables, sequences) {
+    this.#traits = await add_hooks(this.#replay.postgres.admin, tables);
+    this.#sequences = sequences;
+    this.#sequences_of_code = this.named_sequences(this.#traits.code);
+  }
+
+  /** @type {(session: Session, pattern: RegExp) => boolean} In its statements, or in any function. */
+  mentions({ text }, pattern) {
+    if (!this.#matches.has(pattern.source))
+      this.#matches.set(pattern.source, pattern.test(this.#traits.code));
+    return this.#matches.get(pattern.source) || pattern.test(text);
+  }
+
+  /** @type {(sql: string) => string[]} The sequences that this text or any function may advance. */
+  named_sequences(sql) {
+    if (!/nextval|setval|restart/i.test(sql)) return this.#sequences_of_code;
+    if (/(next|set)val"?\s*\((?!\s*'[\w."]+'\s*[),:])|restart\s+identity/i.test(sql))
+      return this.#sequences;
+    const text = sql.toLowerCase();
+    return this.#sequences.filter(
+      (name) =>
+        this.#sequences_of_code.includes(name) ||
+        text.includes(name.toLowerCase().replace(/.*\.|"/g, '')),
+    );
+  }
+
+  /** @type {(statement: Statement) => Statement} Every user that the migrations do not create is the owner. */
+  adapted({ sql, values, user, settings = {}, ...rest }) {
+    const has_names = /set_config/i.test(sql);
+    return {
+      ...rest,
+      sql: without_timeouts(sql),
+      values: values?.map((one) =>
+        has_names && typeof one === 'string' ? harmless_setting(one) : one,
+      ),
+      user: this.#traits.roles.find((name) => name === user),
+      settings: Object.fromEntries(
+        Object.entries(settings).map(([name, value]) => [harmless_setting(name), value]),
+      ),
+    };
+  }
+
+  /** @type {(statement: Statement) => Promise<Reply>} */
+  async describe(statement) {
+    const key = hash_of(statement);
+    if (!this.#descriptions.has(key)) {
+      await this.#replay.leave();
+      const adapted = this.adapted(statement);
+      const [session, setup] = await this.#replay.unused_session(adapted);
+      this.#descriptions.set(key, { ...(await session.run(adapted, setup)), written: [] });
+      await session.reset();
+    }
+    return /** @type {Reply} */ (this.#descriptions.get(key));
+  }
+
+  /** @type {(cause: Cause) => Promise<Effect>} An effect that is new must happen twice. */
+  async confirmed(cause) {
+    /** @param {Effect} effect */
+    const signature = ({ progress, reply, changes }) =>
+      hash_of([cause.session.text, progress, reply, changes]);
+    const effect = await this.#effect(cause);
+    if (this.#confirmed.has(signature(effect))) return effect;
+    const again = await this.#effect(cause);
+    if (signature(again) === signature(effect)) this.#confirmed.add(signature(effect));
+    else effect.doubt ??= irregularity(start_of(cause.path.operations, cause.operation)?.statement);
+    return {
+      ...effect,
+      release: effect.release && (again.release ?? effect.release),
+      doubt: effect.doubt ?? again.doubt,
+    };
+  }
+
+  /** @type {(cause: Cause) => Promise<Effect>} */
+  async #effect({ path, data, session, operation }) {
+    const replay = this.#replay;
+    const { progress, irregular } = await replay.step(path, operation);
+    const blockers = await replay.blockers();
+    /** @type {Effect} */
+    const effect = {
+      progress,
+      data: { ...data },
+      changes: [],
+      tables: session.tables,
+      ready: [...replay.sessions]
+        .filter(([, { pid }]) => blockers.get(pid)?.length === 0)
+        .map(([slot]) => slot),
+      doubt: irregular && irregularity(irregular),
+    };
+    const live = replay.sessions.get(operation.slot);
+    const { statement, inputs, sequences = [] } = start_of(path.operations, operation) ?? {};
+    if (!live || !statement || !inputs) return effect;
+    refuse_unsupported(live, statement, session.history === '');
+    effect.doubt ??= this.#doubt_about(live, statement, session);
+
+    const tables_of = (/** @type {string} */ word) =>
+      reported(live, word).map((oid) => replay.data.table(Number(oid)));
+    const committed = tables_of('row');
+    const written = [...tables_of('write'), ...committed];
+    effect.tables = [...new Set([...session.tables, ...written.map(({ oid }) => oid)])].sort();
+    const kinds = statement_kinds(statement.sql);
+    // After the pause before the last commit, only a deferred trigger can still do anything.
+    const may_commit_early =
+      kinds.includes('CallStmt') || (kinds.length > 1 && !statement.is_one_request);
+    const is_committing =
+      live.pause === 'commit' && !may_commit_early && !this.#traits.has_deferred_triggers;
+    effect.is_unfinished = progress !== 'ended' && !is_committing;
+    const reads_clock = live.reports.has('clock');
+    effect.uses_inputs = reads_clock || live.reports.has('random') || effect.is_unfinished;
+    effect.transaction_ms = reads_clock ? inputs.transaction_ms : session.transaction_ms;
+    if (reads_clock && written.length > 0)
+      effect.data.clock_ms = Math.max(data.clock_ms, inputs.statement_ms);
+
+    if (progress === 'ended') {
+      const labels = [...new Set(committed.map(({ label }) => label))];
+      effect.reply = { ...(await this.#reply(live, session)), written: labels };
+      if (!effect.reply.is_held) effect.release = await replay.release(operation.slot);
+    }
+    const advanced = [...new Set([...sequences, ...written.flatMap((table) => table.sequences)])];
+    const may_have_committed =
+      may_commit_early ||
+      effect.reply?.status === 'I' ||
+      effect.reply?.results[0]?.tag === 'COMMIT';
+    await replay.unblocked(async () => {
+      effect.data.sequences = {
+        ...data.sequences,
+        ...(await replay.data.read_sequences(advanced)),
+      };
+      if (!may_have_committed) return;
+      const { tables, changes } = await replay.data.read_tables(data, effect.tables);
+      effect.data.tables = tables;
+      effect.changes = changes;
+    });
+    effect.has_committed = may_have_committed && effect.tables.length > 0;
+    return effect;
+  }
+
+  /** @type {(live: PostgresSession, statement: Statement, session: Session) => string | undefined} */
+  #doubt_about(live, statement, session) {
+    const { code, message = '' } = live.response.error ?? {};
+    if (message.startsWith('canceling statement due to') || real_time.test(statement.sql))
+      return `${excerpt(statement)} depends on real time`;
+    if (this.mentions(session, real_time))
+      return "a function or a view reads real time, as with 'now'";
+    if (live.is_stopped && this.mentions(session, /\block_timeout/i))
+      return `${excerpt(statement)} waits for a lock, but lock_timeout never expires here`;
+    if (code === '55006')
+      return `${excerpt(statement)} may fail only because Netsplit watches the table`;
+    const unpausable = this.#traits.unpausable.find((name) =>
+      this.mentions(session, new RegExp(`${name.replace(/\W/g, '.')}"?\\s*\\(`, 'i')),
+    );
+    if (unpausable) return `requests do not interleave inside the function ${unpausable}`;
+    const kinds = statement.is_one_request ? [] : statement_kinds(statement.sql);
+    const is_whole =
+      kinds.includes('DoStmt') || kinds.filter((kind) => data_kinds.test(kind)).length > 1;
+    return is_whole ? `requests do not interleave inside ${excerpt(statement)}` : undefined;
+  }
+
+  /** @type {(live: PostgresSession, session: Session) => Promise<Omit<Reply, 'written'>>} */
+  async #reply(live, session) {
+    const { response, reports, table = 0 } = live;
+    const reply = {
+      ...response,
+      table: this.#replay.data.tables.get(table)?.label,
+      is_held: response.status !== 'I',
+      has_drawn: reports.has('random') || undefined,
+      is_transient: Boolean(response.error?.code?.startsWith('40')),
+    };
+    const may_hold =
+      this.mentions(session, /advisory_lock/i) ||
+      /\b(temp|temporary|prepare|hold)\b/i.test(session.text);
+    if (!reply.is_held && may_hold)
+      reply.is_held = (await live.run({ sql: holdings_query })).results[0].rows.length > 0;
+    const may_set =
+      session.kinds.some((kind) => ['VariableSetStmt', 'DiscardStmt'].includes(kind)) ||
+      this.mentions(session, lasting_setting);
+    if (reply.is_held || !may_set) return reply;
+    // pg_settings lists neither the role nor the settings that a project invents.
+    const names = new Set([
+      'role',
+      ...(`${session.text} ${this.#traits.code}`.match(/\b\w+(\.\w+)+/g) ?? []),
+    ]);
+    const { results } = await live.run({
+      sql: `SELECT name, current_setting(name) FROM pg_settings WHERE source = 'session' AND name !~ '^transaction_'
+        UNION SELECT name, current_setting(name, true) FROM unnest('{${[...names]}}'::text[]) name ORDER BY 1`,
+    });
+    return { ...reply, settings: Object.fromEntries(results[0].rows.filter(([, value]) => value)) };
+  }
+}
