@@ -32,7 +32,7 @@ export const masked = (text) => [authorization, bearer_token, url_password].redu
  */
 export function secrets_in(text, env) {
   const has_own_form = (/** @type {string} */ value) =>
-    /^(\w+_(test|live)_|whsec_)|:\/\//.test(value) || well_known_keys.some((form) => value.search(form) >= 0);
+    /^(\w+_(test|live)_|whsec_|sb_publishable_)|:\/\//.test(value) || well_known_keys.some((form) => value.search(form) >= 0);
   const stated = Object.keys(env).filter((name) => /KEY|SECRET|TOKEN|PASS/i.test(name) && !has_own_form(env[name])).map((name) => env[name]);
   const found = [...well_known_keys, authorization, bearer_token, url_key]
     .flatMap((expression) => [...text.matchAll(expression)].map(([, secret]) => secret));

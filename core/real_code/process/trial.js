@@ -20,7 +20,7 @@ const { source, replace, data } = netsplitRunner.ask({ wants_draft: true });
 /** @type {Set<string>} */
 const notes = new Set();
 /** @param {Note} one */
-const note = (one) => void notes.add(JSON.stringify(one));
+const note = (one) => void notes.add(JSON.stringify(one, (name, value) => value ?? null));
 /** @type {WeakMap<object, Path>} */
 const paths = new WeakMap();
 /** @type {Map<string, any>} */
@@ -69,6 +69,8 @@ function watched(value, path) {
 
 /** @type {(schema: any, value: any) => void} The schema is one of zod. */
 function note_issues(schema, value) {
+  for (const name of value === process.env ? Object.keys(schema.shape ?? {}) : [])
+    if (!schema.shape[name].safeParse(undefined).data) note({ kind: 'read', path: ['env', name] });
   for (const issue of schema.safeParse(value).error?.issues ?? []) {
     const start = paths.get(value) ?? (/^[A-Z_\d]+$/.test(issue.path[0]) ? ['env'] : undefined);
     if (start) note({ kind: 'issue', path: [...start, ...issue.path], value: issue });
@@ -163,6 +165,9 @@ for (const [name, line] of Object.entries(replace))
   );
 for (const [route, response] of Object.entries(test.options.responses ?? {}))
   response._route = route;
+// A column may also hold the text of an empty object.
+for (const request of test.options.requests ?? [])
+  if (JSON.stringify(request.body) === '{}') request.body = '{ }';
 test.trial = {
   /** @type {(body: string, params: object) => object} */
   watch(body, params) {

@@ -18,6 +18,7 @@ const variables = [
   [/REDIS\w*_URL/, 'redis://localhost:6379'],
   [/(WEBHOOK|SIGNING|ENDPOINT)\w*_(SECRET|KEY)/, 'whsec_test'],
   [/PRICE|_PLAN_ID/, 'price_'],
+  [/PRODUCT/, 'prod_'],
   [/STRIPE.*(KEY|SECRET)/, 'sk_test_key'],
   [/(DATABASE|DIRECT|POSTGRES|DB)\w*_UR[LI]/, 'postgresql://user:test@db.example.com/test'],
   [/URL|ORIGIN/, 'https://example.com'],
@@ -29,8 +30,8 @@ const variables = [
 /** @type {(name: string, env: Record<string, string>) => string | undefined} A setting gets none. */
 export function variable_named(name, env) {
   const value = variables.find(([pattern]) => pattern.test(name))?.[1];
-  if (value !== 'price_') return value;
-  return `price_${Object.values(env).filter((one) => one.startsWith(value)).length + 1}`;
+  if (!value?.endsWith('_') || value === secret) return value;
+  return `${value}${Object.values(env).filter((one) => one.startsWith(value)).length + 1}`;
 }
 
 /** @type {[RegExp, unknown][]} Each expression matches a name in lower case, without underscores. */

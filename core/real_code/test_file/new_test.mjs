@@ -113,7 +113,12 @@ async function best_trial(trials, first, words) {
     const next = await attempt([removal]);
     const fails = (/** @type {Trial} */ { outcomes }) =>
       outcomes.filter((one) => !one.is_success).length;
-    if (next && compare(next, best, 3) >= 0 && fails(next) <= fails(best)) best = next;
+    // A row that would return as another's parent is better stated.
+    const is_parent =
+      next &&
+      Object.keys(next.rows).some((table) => best.draft.rows[table] && !next.draft.rows[table]);
+    if (next && !is_parent && compare(next, best, 3) >= 0 && fails(next) <= fails(best))
+      best = next;
   }
   return best;
 }

@@ -16,7 +16,7 @@ export function nodes_of(tools, path, source) {
   /** @type {Node[]} */
   const nodes = [];
   const tree = syntax_tree(tools, path, source);
-  if (tree) walk(tree, (node) => nodes.push(node));
+  if (tree) walk(tree, (node, parent) => parent.type === 'TSLiteralType' || nodes.push(node));
   return nodes;
 }
 

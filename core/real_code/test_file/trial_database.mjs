@@ -37,8 +37,7 @@ export class TrialDatabase {
     const { admin } = this.server;
     for (const name of this.#held.keys()) await this.close(name);
     await this.changes();
-    for (const oid of Object.keys(this.#current.tables)) this.data.dirty.add(Number(oid));
-    this.data.forget_sequences(Object.keys(this.#initial.sequences));
+    for (const oid of Object.keys(this.#current.tables)) this.data.forget_table(Number(oid));
     await admin.query('SET session_replication_role = replica');
     await this.data.restore(this.#initial);
     if (sql.length > this.#guess_count) {
@@ -50,7 +49,6 @@ export class TrialDatabase {
         this.catalog.tables.filter(({ kind }) => kind === 'table'),
       );
       this.#initial = (await this.data.read_initial()).usual;
-      this.data.dirty.clear();
       const functions = await admin.query('SELECT proname, prosrc FROM pg_proc WHERE oid >= 16384');
       for (const { proname, prosrc } of functions.rows) this.function_bodies[proname] = prosrc;
     }
