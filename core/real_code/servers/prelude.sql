@@ -93,8 +93,9 @@ BEGIN
   RETURN true;
 END $$;
 
-CREATE FUNCTION netsplit.resume(pid int) RETURNS void LANGUAGE plpgsql SET lock_timeout = 0 AS $$
+CREATE FUNCTION netsplit.resume(pid int) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
+  SET LOCAL lock_timeout = 0;
   PERFORM pg_advisory_lock(netsplit.gate(2), pid);
   WHILE pg_blocking_pids(pid) = '{}' LOOP PERFORM real_sleep(0.0001); END LOOP;
   PERFORM pg_advisory_unlock(netsplit.gate(1), pid);
