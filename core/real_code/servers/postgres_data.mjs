@@ -12,12 +12,26 @@ import { hash_of } from './contents.mjs';
  */
 
 const other_serials_min = 1e8; // see core/script/parts/generated_values.js
+const copied_rows_min = 50; // so many initial rows are restored from a copy, instead of from text
 
 /** @type {(rows: string[], removed: string[]) => string[]} A table may have equal rows. */
 function without(rows, removed) {
   const counts = new Map();
   for (const row of removed) counts.set(row, (counts.get(row) ?? 0) + 1);
-  return rows.filter((row) => counts.set(row, (counts.get(row) ?? 0) - 1).get(row) < 0);
+  return rows.filter((row) => !(counts.get(row) > 0 && counts.set(row, counts.get(row) - 1)));
+}
+
+/** @type {(before: string[], after: string[]) => Change} It is quick if their orders are alike. */
+function difference(before, after) {
+  /** @type {string[]} */
+  const missing = [];
+  let matched = 0;
+  for (const row of before) {
+    if (row === after[matched]) ++matched;
+    else missing.push(row);
+  }
+  const rest = after.slice(matched);
+  return { removed: without(missing, rest), added: without(rest, missing) };
 }
 
 /** @type {(text: string, type: string) => unknown} A value as properties and reports get it. */
@@ -69,14 +83,14 @@ export class PostgresData {
   async #columns(queries) {
     if (queries.length === 0) return [];
     const results = await this.#admin.query({ text: queries.join(';'), rowMode: 'array' });
-    return [results].flat().map(({ rows }) => rows.flat());
+    return [results].flat().map(({ rows }) => rows.flat(2));
   }
 
   /** @type {(oids: number[]) => Promise<string[][]>} */
-  #rows(oids) {
-    return this.#columns(
-      oids.map((oid) => `SELECT ROW(t.*)::text FROM ${own_rows(this.table(oid))} t`),
-    );
+  async #rows(oids) {
+    const query = (/** @type {number} */ oid) =>
+      `SELECT json_agg(ROW(t.*)::text) FROM ${own_rows(this.table(oid))} t`;
+    return (await this.#columns(oids.map(query))).map((rows) => rows.filter(Boolean));
   }
 
   /** @type {(names: string[]) => Promise<Data['sequences']>} */
@@ -93,8 +107,13 @@ export class PostgresData {
    */
   async read_initial() {
     const oids = [...new Set([...this.tables.values()].map(({ oid }) => oid))];
-    for (const [i, rows] of (await this.#rows(oids)).entries())
+    for (const [i, rows] of (await this.#rows(oids)).entries()) {
       this.#initial_rows.set(oids[i], rows);
+      if (rows.length < copied_rows_min) continue;
+      await this.#admin.query(`DROP TABLE IF EXISTS netsplit.initial_${oids[i]};
+        CREATE TABLE netsplit.initial_${oids[i]} AS
+        SELECT row_number() OVER () - 1 AS netsplit_index, * FROM ${own_rows(this.table(oids[i]))}`);
+    }
     const { rows } = await this.#admin
       .query(`SELECT format('%I.%I', schemaname, sequencename) AS name,
       max_value > 1e9 AS is_wide FROM pg_sequences ORDER BY 1`);
@@ -120,13 +139,15 @@ export class PostgresData {
   async read_tables(data, oids) {
     const tables = { ...data.tables };
     const changes = (await this.#rows(oids)).map((rows, i) => {
-      const before = this.rows_in(data, oids[i]);
-      const change = { removed: without(before, rows), added: without(rows, before) };
-      const after = [...without(before, change.removed), ...change.added];
-      const initial = this.#initial_rows.get(oids[i]) ?? [];
-      tables[oids[i]] = { removed: without(initial, after), added: without(after, initial) };
-      if (tables[oids[i]].removed.length + tables[oids[i]].added.length === 0)
-        delete tables[oids[i]];
+      const { removed: was_removed = [], added: was_added = [] } = tables[oids[i]] ?? {};
+      const { removed, added } = difference(this.#initial_rows.get(oids[i]) ?? [], rows);
+      const change = difference([...removed, ...was_added], [...was_removed, ...added]);
+      const remaining = without(was_added, without(was_added, added));
+      tables[oids[i]] = {
+        removed: removed.sort(),
+        added: [...remaining, ...without(added, was_added)],
+      };
+      if (removed.length + added.length === 0) delete tables[oids[i]];
       return change;
     });
     return { tables, changes };
@@ -163,7 +184,7 @@ export class PostgresData {
       await this.#admin.query(`VACUUM (INDEX_CLEANUP ON) ${tables.map(({ sql }) => sql)}`);
     }
     const statements = [
-      ...tables.flatMap((table) => this.#insertion(table, this.rows_in(data, table.oid))),
+      ...tables.flatMap((table) => this.#insertions(table, data)),
       ...Object.entries(data.sequences)
         .filter(([name, value]) => old.sequences[name] !== value)
         .map(([name, value]) => `SELECT setval(${this.#admin.escapeLiteral(name)}, ${value})`),
@@ -176,15 +197,27 @@ export class PostgresData {
     return `unnest(ARRAY[${rows.map((row) => this.#admin.escapeLiteral(row))}]::${sql}[])`;
   }
 
-  /** @type {(table: Table, rows: string[]) => string[]} */
-  #insertion(table, rows) {
-    if (rows.length === 0) return [];
+  /** @type {(table: Table, data: Data) => string[]} */
+  #insertions(table, data) {
+    const initial = this.#initial_rows.get(table.oid) ?? [];
+    const { removed = [], added = [] } = data.tables[table.oid] ?? {};
+    const has_copy = initial.length >= copied_rows_min;
+    const rows = has_copy ? added : this.rows_in(data, table.oid);
+    const sources = rows.length > 0 ? [this.#source(table, rows)] : [];
+    if (has_copy) {
+      const omitted = [-1];
+      // Equal rows are adjacent in `removed`.
+      for (const [i, row] of removed.entries())
+        omitted.push(initial.indexOf(row, row === removed[i - 1] ? omitted[i] + 1 : 0));
+      sources.unshift(`netsplit.initial_${table.oid} WHERE netsplit_index NOT IN (${omitted})`);
+    }
     const columns = table.columns
       .filter((one) => !one.is_generated)
       .map(({ name }) => this.#admin.escapeIdentifier(name));
-    return [
-      `INSERT INTO ${table.sql} (${columns}) OVERRIDING SYSTEM VALUE SELECT ${columns} FROM ${this.#source(table, rows)}`,
-    ];
+    return sources.map(
+      (source) =>
+        `INSERT INTO ${table.sql} (${columns}) OVERRIDING SYSTEM VALUE SELECT ${columns} FROM ${source}`,
+    );
   }
 
   /** @type {(oid: number, rows: string[]) => Promise<Record<string, unknown>[]>} By the labels of the columns. */

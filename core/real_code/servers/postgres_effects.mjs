@@ -52,7 +52,7 @@ import { harmless_setting, statement_kinds, without_timeouts } from './sql_text.
 const data_kinds = /^(Select|Insert|Update|Delete|Merge|Call)Stmt$/;
 const lasting_setting =
   /set_config(?![^;]*true\s*\))|(;|\bbegin|\bthen)\s*(re)?set\s+(?!local|transaction|constraints)/i;
-const real_time = /'(now|today|tomorrow|yesterday)'/i;
+const real_time = /'now'|'(today|tomorrow|yesterday)'::(date|time)|\b(date|timestamp\w*) '[ty]/i;
 
 const holdings_query = `SELECT FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid()
   UNION ALL SELECT FROM pg_class WHERE relnamespace = pg_my_temp_schema()
@@ -214,12 +214,14 @@ export class PostgresEffects {
     const written = [...tables_of('write'), ...committed];
     effect.tables = [...new Set([...session.tables, ...written.map(({ oid }) => oid)])].sort();
     const kinds = statement_kinds(statement.sql);
-    // After the pause before the last commit, only a deferred trigger can still do anything.
+    // The pause before a commit is usually the last thing in a statement.
     const may_commit_early =
       kinds.includes('CallStmt') || (kinds.length > 1 && !statement.is_one_request);
-    const is_committing =
-      live.pause === 'commit' && !may_commit_early && !this.#traits.has_deferred_triggers;
-    effect.is_unfinished = progress !== 'ended' && !is_committing;
+    const may_do_more =
+      may_commit_early ||
+      this.#traits.has_deferred_triggers ||
+      this.mentions(session, /set\s+constraints/i);
+    effect.is_unfinished = progress !== 'ended' && (live.pause !== 'commit' || may_do_more);
     const reads_clock = live.reports.has('clock');
     effect.uses_inputs = reads_clock || live.reports.has('random') || effect.is_unfinished;
     effect.transaction_ms = reads_clock ? inputs.transaction_ms : session.transaction_ms;

@@ -171,7 +171,12 @@ export class PostgresSteps {
     if (operation.skips_pauses)
       effect.doubt ??= `a statement runs more than ${pauses_max} others, and requests interleave only with the first ones`;
     const step = this.#next_state(id, state, index, session, operation, effect);
-    if (!effect.uses_inputs) this.#steps.set(key, step);
+    if (!effect.uses_inputs || !payload) this.#steps.set(key, step);
+    // The search will ask for the commit too, and the server needs no replay for it now.
+    if (effect.progress === 'paused' && !effect.is_unfinished) {
+      const own = step.sessions.findIndex(({ was }) => was === index);
+      await this.#step({ state: step.state, session: own, kind: 'resume' });
+    }
     return step;
   }
 

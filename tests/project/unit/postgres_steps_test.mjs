@@ -29,6 +29,7 @@ const other_schema = `
   CREATE TABLE parts (id int, note text) PARTITION BY RANGE (id);
   CREATE TABLE low PARTITION OF parts FOR VALUES FROM (0) TO (10);
   CREATE TABLE high PARTITION OF parts DEFAULT;
+  INSERT INTO parts SELECT 20 + i % 2, 'y' FROM generate_series(1, 60) i;
   CREATE TABLE parent (n int); CREATE TABLE heir () INHERITS (parent); INSERT INTO heir VALUES (1);
   CREATE TABLE kinds (id int GENERATED ALWAYS AS IDENTITY, double int GENERATED ALWAYS AS (2 * id) STORED,
     list text[], bytes bytea, big numeric, doc jsonb, t text);
@@ -214,10 +215,14 @@ test('all kinds of tables and values survive a restore', async () => {
   const values = String.raw`'{"a,\"b",NULL}', '\x00ff', 12345678901234567890.50, '{"a": [1]}', E'(\'\\\n'`;
   await run.query('a', `INSERT INTO kinds (list, bytes, big, doc, t) VALUES (${values})`);
   await run.query('a', "INSERT INTO low VALUES (1, 'x'), (1, 'x')");
-  await run.query('a', 'UPDATE parts SET id = 11');
+  await run.query('a', 'UPDATE parts SET id = 11 WHERE id = 1');
+  await run.query('a', "DELETE FROM high WHERE ctid IN ('(0,1)', '(0,2)', '(0,3)')");
   await run.query('a', 'UPDATE parent SET n = 2');
   await new Run(varied).query('a', 'TRUNCATE kinds, parts, parent RESTART IDENTITY');
-  assert.equal(await run.query('a', 'TABLE high'), '11,x 11,x');
+  assert.equal(
+    await run.query('a', 'SELECT id, count(*) FROM high GROUP BY id ORDER BY id'),
+    '11,2 20,29 21,28',
+  );
   assert.equal(await run.query('a', 'SELECT tableoid::regclass, n FROM parent'), 'heir,2');
   assert.equal(
     await run.query('a', `SELECT double FROM kinds WHERE (list, bytes, big, doc, t) = (${values})`),
