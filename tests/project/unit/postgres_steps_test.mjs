@@ -313,6 +313,20 @@ test('an open cursor tells an updated row from one that was deleted and inserted
   assert.deepEqual(results, ['1', '']);
 });
 
+test('a commit that changes no value matters only above read committed', async () => {
+  for (const [level, expected] of [
+    ['READ COMMITTED', '1'],
+    ['REPEATABLE READ', '40001'],
+  ]) {
+    const [quiet, busy] = [new Run(), new Run()];
+    for (const run of [quiet, busy])
+      await run.query('a', `BEGIN ISOLATION LEVEL ${level}; TABLE t`);
+    await busy.query('b', 'UPDATE t SET n = 0');
+    assert.equal(busy.state === quiet.state, level === 'READ COMMITTED');
+    assert.equal(await busy.query('a', update(1)), expected);
+  }
+});
+
 let seed = Number(process.env.NETSPLIT_SEED ?? 109);
 const pick = (list) => list[(seed = (seed * 48271) % 2147483647) % list.length];
 
@@ -388,7 +402,7 @@ async function random_trace(program) {
 test('merged states answer as an execution that merges and restores nothing', async () => {
   const { postgres, steps, contents, initial } = plain;
   const replay = new PostgresReplay(postgres, steps.data);
-  const [program_count, trace_count] = process.env.NETSPLIT_LONG ? [100, 20] : [4, 8];
+  const [program_count, trace_count] = process.env.NETSPLIT_LONG ? [100, 20] : [8, 10];
   for (let i = 0; i < program_count; ++i) {
     const program = pick([
       [1, 2],
