@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'node:test';
 import { serve } from '../../web/serve.mjs';
@@ -11,6 +11,7 @@ import { folder, here, netsplit, program, read, tools, write } from './harness.m
 const guide = readFileSync(here('../../docs/own-code.md'), 'utf8');
 const blocks = (language) => [...guide.matchAll(new RegExp(`\`\`\`${language}\\n([^]*?)\\n\`\`\``, 'g'))].map(([, text]) => text.split('\n'));
 const route = 'app/api/stripe/route.ts';
+for (const name of ['prisma', 'supabase']) rmSync(join(folder, name), { recursive: true });
 cpSync(here('../../docs/example-project'), folder, { recursive: true });
 const buggy = read(route);
 const side = (sign) => blocks('diff')[0].filter((line) => line[0] === sign).map((line) => line.slice(1)).join('\n');

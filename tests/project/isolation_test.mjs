@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import test from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { folder, program, tools, write, write_endpoint } from './harness.mjs';
@@ -72,11 +73,12 @@ function server_folders(marker) {
 }
 
 for (const signal of ['SIGINT', 'SIGKILL']) {
-  test(`the servers and their folders disappear after ${signal}`, { skip: !existsSync('/proc') && 'there is no /proc' }, async () => {
+  test(`the servers and their folders disappear after ${signal}`, { skip: !existsSync('/proc') && 'there is no /proc' }, async (t) => {
     const file = handler('import Redis from "ioredis";', 'await new Redis().incr("a"); await new pg.Pool().query("insert into notes values (1)")');
     const marker = `${folder} ${signal}`;
     const child = spawn(program, ['verify', file, '--watch', '--runs', '20'], { ...options({ MARKER: marker }), detached: true });
-    await once(child.stdout, 'data');
+    t.after(() => child.kill('SIGKILL'));
+    for await (const line of createInterface(child.stdout)) if (/^(Done|Broken)/.test(line)) break;
     const folders = server_folders(marker);
     assert.equal(folders.filter(({ is_used }) => is_used()).length, 2);
     process.kill(-child.pid, signal);

@@ -1,11 +1,7 @@
 // Runs handlers that use the real Prisma client, as written for Prisma 6 and for Prisma 7.
 import assert from 'node:assert/strict';
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import test from 'node:test';
-import { folder, netsplit, printed, read, write, write_endpoint } from './harness.mjs';
-
-rmSync(join(folder, 'supabase'), { recursive: true });
+import { netsplit, printed, read, write, write_endpoint } from './harness.mjs';
 
 const rows = 'rows: { User: [{ id: "a", email: "a@example.com" }] },';
 const route = (body) => `import { Plan, Prisma, PrismaClient } from "@prisma/client";

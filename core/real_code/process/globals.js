@@ -4,9 +4,10 @@ import './determinism.js';
 import { webcrypto } from './crypto.js';
 import { host, place_of, shown, unsupported } from './host.js';
 import { masked } from './secrets.js';
+import { is_in_package } from './sites.js';
 
 const log_lines_max = 100; // for one event
-const real_process = netsplitRunner.require('node:process');
+const real_process = netsplitRunner.process;
 
 /** @param {boolean} is_error */
 const printer = (is_error) => (/** @type {unknown[]} */ ...values) => {
@@ -60,7 +61,9 @@ const replaced = {
   ...all_as('MessageChannel BroadcastChannel EventSource navigator localStorage', undefined),
   console: {
     ...all_as('log info debug dir table trace group', printer(false)),
-    ...all_as('warn error', printer(true)),
+    error: printer(true),
+    // A package warns of deprecations, which explain no failure.
+    warn: (/** @type {unknown[]} */ ...values) => printer(!is_in_package())(...values),
     ...all_as('time timeEnd groupEnd assert', ignore),
   },
 };

@@ -2,6 +2,7 @@
 // Where Node.js has its permission model, that process can neither read files nor start programs.
 
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, realpathSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -32,8 +33,10 @@ export class HandlerProcess {
       stdio: ['pipe', 'pipe', 'pipe'],
     },
   );
+  #closed = once(this.#child, 'close');
   #log = '';
   #lines = createInterface(this.#child.stdout)[Symbol.asyncIterator]();
+  started = this.#lines.next();
   /** @type {(question: any) => Promise<unknown>} */
   #answer = async () => null;
 
@@ -69,7 +72,7 @@ export class HandlerProcess {
     try {
       for (this.#send(events); ;) {
         const { value: line, done } = await this.#lines.next();
-        if (done) throw new InputError(this.#reason_for_end());
+        if (done) throw new InputError(await this.#closed.then(() => this.#reason_for_end()));
         const message = JSON.parse(line);
         if (Array.isArray(message)) return message;
         if (!('question' in message)) throw new InputError(replay_difference(message));

@@ -60,6 +60,6 @@ export async function send(request) {
   if (url.hostname.endsWith('.upstash.io') && project.uses_redis) return upstash_response(request);
   if (request.headers.has('neon-connection-string')) return neon_response(request);
   if (url.pathname.startsWith('/rest/v1/') && project.catalog) return postgrest_response(request);
-  if (method === 'GET' && url.pathname === '/auth/v1/user') return user_response(request);
+  if (method === 'GET' && /^\/auth\/v1\/(user$|admin\/users\/)/.test(url.pathname)) return user_response(request);
   return refuse(`a request to ${url.host}, or to any other real host`, `give its response in the test file: responses: { "${route}": {} }`, site);
 }

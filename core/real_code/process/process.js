@@ -29,6 +29,7 @@ Object.assign(globalThis, { netsplitCaught: note_caught });
 const responses = [];
 /** @type {Promise<void> | undefined} */
 let loading;
+let is_shared = false; // between requests
 
 async function load() {
   require('netsplit:test');
@@ -75,6 +76,7 @@ async function serve({ request: id, now, ...given }) {
 export function receive(text) {
   const event = JSON.parse(text);
   host.now_ms += 1;
+  is_shared ||= event.is_shared;
   if ('request' in event) setImmediate(serve, event);
   else if ('timer' in event) setImmediate(fire_timer, event.timer);
   const call = host.calls.get(event.call);
@@ -88,6 +90,8 @@ export function receive(text) {
 
 /** @param {unknown} error */
 export const uncaught = (error) => console.error(error);
+
+export const is_waiting = () => is_shared || host.active.size + host.calls.size > 0;
 
 export const dispose = dispose_storages;
 

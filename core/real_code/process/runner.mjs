@@ -17,6 +17,7 @@ import { compileFunction } from 'node:vm';
  * @property {(event: string) => void} receive
  * @property {() => string} finish  returns the commands since the last event
  * @property {(error: unknown) => void} uncaught
+ * @property {() => boolean} is_waiting  for another event
  * @property {() => void} dispose
  */
 /** @typedef {[owner: object, key: string | symbol, value: PropertyDescriptor | undefined]} Change */
@@ -24,7 +25,7 @@ import { compileFunction } from 'node:vm';
 
 // An import would open process.stdin, after which reads no longer block.
 const { process } = globalThis;
-const heaps_max = 200;
+const heaps_max = 60;
 const require = createRequire(import.meta.url);
 const chunk = Buffer.alloc(1 << 20);
 let input = Buffer.alloc(0);
@@ -128,7 +129,8 @@ async function respond(events, evaluate) {
     if (commands !== first_commands) return JSON.stringify({ first_commands, commands });
     known_commands.set(prefixes[next], commands);
   }
-  heaps.set(prefixes[next - 1], heap);
+  if (heap.entry_points.is_waiting()) heaps.set(prefixes[next - 1], heap);
+  else heap.entry_points.dispose();
   if (heaps.size > heaps_max) {
     const [[key, oldest]] = heaps;
     oldest.entry_points.dispose();
@@ -139,11 +141,13 @@ async function respond(events, evaluate) {
 
 async function main() {
   disable_network();
+  write_line(''); // the folder of this file may now be removed
   const { code, assets } = read_line();
   const bundle = compileFunction(code, ['netsplitRunner', 'netsplitShared'], { filename: 'process.js' });
   const shared = new Map(Object.keys(assets).map((name) => [name, Buffer.from(assets[name], 'base64')]));
   const runner = {
     require,
+    process,
     data: read_line(),
     context: new AsyncLocalStorage(),
     /** @param {unknown} question */
@@ -159,6 +163,6 @@ async function main() {
 }
 
 main().catch((error) => {
-  write_line(JSON.stringify([{ refusal: `the project cannot be run: ${error}` }]));
-  process.exit();
+  writeSync(2, `${error}\n`);
+  process.exit(1);
 });

@@ -8,6 +8,7 @@ import { is_for_deno, map_deno_imports } from './deno_imports.mjs';
 import { files_read, folders_above, InputError, is_file, read_source, relative_path, throw_build_error } from './input.mjs';
 import { generated, is_library, provide_platform, replace_modules, runtime } from './modules.mjs';
 import { provide_prisma } from './prisma_modules.mjs';
+import { adapt_redis_clients } from './redis_clients.mjs';
 import { database_of } from '../process/databases.js';
 
 /**
@@ -133,6 +134,7 @@ export async function bundle_project(tools, project, absent = []) {
     if (project.skipped) build.onResolve({ filter: project.skipped }, (/** @type {any} */ { path }) => ({ path, external: true }));
     provide_prisma(build, tools, project.prisma_schema, clients);
     provide_platform(build, tools, absent);
+    adapt_redis_clients(build);
     load_own_files(build, tools, project, own_files);
   };
   // Only this format allows a module to await at its top level.

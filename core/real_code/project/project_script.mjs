@@ -114,6 +114,8 @@ export async function open_project(tools, file, design) {
     uses_deno: routes.some(is_for_deno),
   });
 
+  await host.process.started;
+
   const order = event_order(options.events ?? [], stripe.events, /\bcreated\b/.test(own_code));
   const has_stripe = is_from_stripe || clients.has('stripe') || own_code.includes('api.stripe.com');
   const has_hosts = Object.keys(options.responses ?? {}).some((route) => route.includes('://'));

@@ -1,6 +1,6 @@
 // Starts a private PostgreSQL that listens only on a Unix socket, and keeps nothing.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { InputError } from '../project/input.mjs';
 import { find_program, Server } from './programs.mjs';
@@ -73,7 +73,7 @@ export async function start_postgres(tools) {
     if (version < version_min)
       throw new InputError(`${initdb} is PostgreSQL ${version}: expected ${version_min} or newer`);
     const options = Object.entries(settings).map(([name, value]) => `--${name}=${value}`);
-    const postgres = join(dirname(initdb), 'postgres');
+    const postgres = join(dirname(realpathSync(initdb)), 'postgres');
     server.start(postgres, ['-D', data, '-k', server.folder, ...options], 'QUIT');
     const admin = await server.connected(() => connect('netsplit'));
     await admin.query(readFileSync(new URL('prelude.sql', import.meta.url), 'utf8'));

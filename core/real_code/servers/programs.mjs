@@ -3,7 +3,7 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chownSync, existsSync, mkdtempSync, readdirSync, realpathSync } from 'node:fs';
+import { chownSync, existsSync, mkdtempSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { InputError, is_file } from '../project/input.mjs';
@@ -36,7 +36,7 @@ export function find_program(names, what) {
     ...versioned_folders(),
   ];
   const found = folders.flatMap((folder) => names.map((name) => join(folder, name))).find(is_file);
-  if (found) return realpathSync(found);
+  if (found) return found;
   const command = install_commands[what][process.platform === 'darwin' ? 'brew' : 'apt'];
   throw new InputError(
     `the handler uses ${what}, whose server is not installed; install it with: ${command}`,

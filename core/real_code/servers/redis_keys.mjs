@@ -162,9 +162,7 @@ async function connections(server, program) {
 }
 
 export async function start_server() {
-  // Debian's server is a link to a program that acts on the name by which it is called.
-  const found = find_program(['redis-server', 'valkey-server'], 'Redis');
-  const program = found.replace(/-check-rdb$/, '-server');
+  const program = find_program(['redis-server', 'valkey-server'], 'Redis');
   const server = new Server();
   const { admin, handler } = await connections(server, program).catch((error) => {
     server.stop();

@@ -82,7 +82,7 @@ const feed = (ctx, process, event) => {
 const begin = (ctx, process, { number, now, seed, day, shift, _explains, _may_fail, _stall }, id) => {
   if (_may_fail) process._may_fail = true;
   if (_stall) process._stall = _stall;
-  feed(ctx, process, { request: id, number, now, seed, explains: _explains, day, shift });
+  feed(ctx, process, { request: id, number, now, seed, explains: _explains, day, shift, ...!process.is_fresh && !has_own_process && { is_shared: true } });
 };
 
 const fresh_process = () => {

@@ -1,6 +1,7 @@
 alter table products drop column old_column;
 alter table orders rename column buyer to user_id;
 create unique index one_open_order on orders (user_id) where state = 'open';
+create function announce() returns trigger language plpgsql as $$ begin perform pg_notify('seats', ''); return new; end $$;
 create trigger announce after insert on seats for each row execute function announce();
 
 do $$ begin
