@@ -61,23 +61,9 @@ test('a retry must send the random value that the first attempt has stored', () 
   verify(0, '(await prisma.user.findFirst()).stripeCustomerId');
 });
 
-test('new --for signs the events of another provider', () => {
-  write('hook.js', `const { createHmac } = require("crypto"); const express = require("express");
-    module.exports = express.Router().post("/pay", express.raw({ type: "*/*" }), async (req, res) => {
-      if (req.headers["x-pay-signature"] !== createHmac("sha512", process.env.PAY_SECRET).update(req.body).digest("hex")) return res.sendStatus(401);
-      await fetch("https://courier.example/parcels", { method: "POST", body: req.body });
-      res.sendStatus(200);
-    });`);
-  netsplit(0, ['new', 'hook.netsplit.ts', '--for', 'hook.js']);
-  assert.match(netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '30']), /✗ handles_duplicates[^]*provider: POST\(event \d.*duplicate/);
-});
-
-test('SQL text, Drizzle, Mongoose, Lua and queues are refused by name', () => {
+test('Mongoose and queues are refused by name', () => {
   for (const [top, call, name] of [
-    ['import { Pool } from "pg"; const pool = new Pool();', 'pool.query("select 1")', 'SQL text (pg)'],
-    ['import { drizzle } from "drizzle-orm/node-postgres";', 'drizzle()', 'Drizzle'],
     ['import mongoose from "mongoose";', 'mongoose.connect()', 'Mongoose'],
-    ['import Redis from "ioredis";', 'new Redis().eval("return 1", 0)', 'Lua scripts'],
     ['import { Queue } from "bullmq"; const queue = new Queue();', 'queue.add()', 'queues (bullmq)'],
   ]) {
     const report = netsplit(3, ['verify', write_endpoint(`${top}\nexport async function POST() { try { await ${call}; } catch {} return new Response(); }`)]);

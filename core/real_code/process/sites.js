@@ -71,6 +71,9 @@ const origins_in = (stack) => String(stack).split('\n    at ').slice(1);
 /** @type {(origin: string) => boolean} */
 const is_package = (origin) => origin.startsWith('node_modules/');
 
+/** Whether the innermost code that is running is that of a package. */
+export const is_in_package = () => is_package(origins_in(new Error().stack)[0] ?? '');
+
 /** @type {(stack?: string) => string[]} The packages whose code is running, from the innermost. */
 export const packages_in = (stack = new Error().stack) =>
   origins_in(stack)

@@ -5,7 +5,7 @@ import project from 'netsplit:data';
 import { process } from './globals.js';
 import { host } from './host.js';
 import { hmac, signedInUser, stub, test } from './replacements.js';
-import { packages_in } from './sites.js';
+import { is_in_package, packages_in } from './sites.js';
 
 /** @typedef {(string | number)[]} Path  of a value in the draft */
 /**
@@ -29,7 +29,7 @@ const variables_of_packages = /^(NEXT_PUBLIC_SUPABASE|UPSTASH_REDIS_REST|CLERK_W
 
 /** @type {(path: Path, key: string) => boolean} A package also looks for what is optional. */
 function is_needed(path, key) {
-  if (!new Error().stack?.split('\n    at ')[1]?.startsWith('node_modules/')) return true;
+  if (!is_in_package()) return true;
   if (path[0] === 'headers') return /signature/.test(key);
   return (
     path[0] === 'env' &&
@@ -80,7 +80,7 @@ function note_issues(schema, value) {
 /** @type {(kind: string, first: any, value: any) => void} */
 function probe(kind, first, value) {
   if (kind === 'parse') return note_issues(first, value);
-  if (typeof value !== 'string' && typeof value !== 'number') return;
+  if (kind === 'branch' || (typeof value !== 'string' && typeof value !== 'number')) return;
   if (kind === 'get' && !(first instanceof Map)) {
     const is_query = first instanceof URLSearchParams;
     if (is_query || !/^[A-Z_\d]+$/.test(`${value}`))
@@ -165,9 +165,11 @@ for (const [name, line] of Object.entries(replace))
   );
 for (const [route, response] of Object.entries(test.options.responses ?? {}))
   response._route = route;
-// A column may also hold the text of an empty object.
-for (const request of test.options.requests ?? [])
+for (const request of test.options.requests ?? []) {
+  // A column may also hold the text of an empty object.
   if (JSON.stringify(request.body) === '{}') request.body = '{ }';
+  request.user = watched(request.user, ['user']);
+}
 test.trial = {
   /** @type {(body: string, params: object) => object} */
   watch(body, params) {

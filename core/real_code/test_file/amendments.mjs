@@ -29,7 +29,7 @@ import { placeholder, placeholder_id } from './initial_rows.mjs';
  */
 /** @typedef {Context & import('./trial.mjs').Trial} Evidence */
 
-const inputs = ['body', 'headers', 'params', 'query', 'objects', 'responses', 'results'];
+const inputs = ['body', 'headers', 'params', 'query', 'user', 'objects', 'responses', 'results'];
 /** @type {Record<string, unknown>} What each probe expects. */
 const expected_values = { Date: future, JSON: '{}', boolean: true, object: {} };
 
@@ -138,7 +138,7 @@ function for_read(evidence, { path = [], value }) {
   if (!inputs.includes(`${section}`) || (section === 'body' && draft.kind === 'stripe')) return [];
   if (name === 'id' && draft.kind === 'provider')
     return [setting(true, path, path.length === 2 ? 'event_1' : 'object_1')];
-  return [setting(section === 'body' || section === 'params', path, invented)];
+  return [setting(/^(body|params|user)$/.test(`${section}`), path, invented)];
 }
 
 /** @type {(evidence: Evidence, outcome: Outcome, note: Note) => Amendment[]} */
@@ -176,17 +176,10 @@ function for_comparison(evidence, { notes }, { value, other }) {
 function for_note(evidence, outcome, note) {
   const { draft, catalog } = evidence;
   const { kind, path = [], value, other } = note;
-  if (kind === 'reached') return [];
+  if (kind === 'reached' || kind === 'unknown') return [];
   if (kind === 'read') return for_read(evidence, note);
   if (kind === 'equal') return for_comparison(evidence, outcome, note);
-  if (kind === 'unknown')
-    return value.table
-      ? [
-          amendment(true, [value.table, draft.sql.length], (next) =>
-            next.sql.push(...missing_sql(catalog, value)),
-          ),
-        ]
-      : [];
+
   if (kind === 'createHmac')
     return draft.signature
       ? [setting(true, ['signature', 'hash'], other), setting(true, ['signature', 'secret'], value)]
@@ -239,13 +232,18 @@ function for_rejection({ draft, catalog }, { code, message = '', detail = '', co
     : [];
 }
 
+/** @type {(context: Context, sql: string) => string} The code of the functions that the statement calls. */
+const function_text = ({ catalog, function_bodies }, sql) =>
+  catalog.functions
+    .flatMap(({ name }) =>
+      sql.replaceAll('"', '').includes(`${name}(`) ? function_bodies[name] : [],
+    )
+    .join();
+
 /** @type {(evidence: Evidence, outcome: Outcome, query: Outcome['queries'][0]) => Amendment[]} */
 function for_query(evidence, { grown }, { statement, reply }) {
-  const { catalog, function_bodies } = evidence;
-  const called = catalog.functions.filter(({ name }) =>
-    new RegExp(`\\b${name.replace(/\W/g, '.')}"?\\(`).test(statement.sql),
-  );
-  const words = called.flatMap(({ name }) => function_bodies[name]?.match(/\w+/g) ?? []);
+  const { catalog } = evidence;
+  const words = function_text(evidence, statement.sql).split(/\W+/);
   /** @type {[import('../servers/catalog.mjs').Table, Record<string, unknown>][]} */
   const rows = catalog.tables
     .filter(({ name, kind }) => kind === 'table' && words.includes(name))
@@ -275,22 +273,36 @@ function for_query(evidence, { grown }, { statement, reply }) {
 }
 
 /** @type {(evidence: Evidence, outcome: Outcome) => Amendment[]} The handler may need more than a default. */
-function column_guesses({ catalog, rows, words, draft }, { notes }) {
-  const names = new Set([...words].map(plain));
+function column_guesses(evidence, { notes, queries }) {
+  const { catalog, rows, words, draft } = evidence;
+  const names = new Set(
+    [
+      ...words,
+      ...queries.flatMap(
+        ({ statement }) => function_text(evidence, statement.sql).match(/\w+/g) ?? [],
+      ),
+    ].map(plain),
+  );
   return catalog.tables.flatMap((table) =>
     table.columns.flatMap((column) => {
       const { label, base_type } = column;
-      const present = rows[table.label]?.[label];
+      const present = rows[table.label]?.[0]?.[label];
       const is_balance = is_number(column) && /balance|credit|stock|quantity|capacity/i.test(label);
       if (present === undefined || draft.rows[table.label]?.[0][label] !== undefined) return [];
       if (!is_balance && !names.has(plain(label))) return [];
       const values = notes
         .filter(({ kind, value }) => kind === 'equal' && value === present)
         .map(({ other }) => other);
+      values.push(...(column.choices ?? []).slice(0, 4).filter((one) => one !== present));
       if (base_type === 'bool') values.push(!present);
+      else if (is_number(column) && /amount|total|price/i.test(label))
+        values.push(1000, 10); // as paid
       else if (is_balance || (is_number(column) && !present && !/id$/i.test(label)))
         values.push(100);
-      else if (base_type.startsWith('timestamp') && !/^(created|updated)/.test(label))
+      else if (
+        base_type.startsWith('timestamp') &&
+        /expir|end|until|start|due|deadline|(?<!up)date/i.test(label)
+      )
         values.push(future);
       else if (present === null)
         values.push(
@@ -311,7 +323,9 @@ function blind_guesses(evidence, { queries }) {
   const { draft, catalog } = evidence;
   const { kind, signature, env } = draft;
   const user = { id: String(value_named(catalog, 'userId')), email };
-  const own = leaves(draft, ['body', 'params', 'query', 'objects']);
+  const own = leaves(draft, ['body', 'params', 'query', 'objects', 'user']).filter(
+    ([path]) => path.join() !== 'user,id',
+  );
   const invented = own.filter(([, value]) => /_1$/.test(`${value}`));
   const tables = new Set(
     queries.flatMap(({ statement }) => [...rows_sought(catalog, statement).keys()]),
@@ -319,7 +333,18 @@ function blind_guesses(evidence, { queries }) {
   const choices = [...tables].flatMap(({ columns }) =>
     columns.flatMap((column) => column.choices?.[0] ?? []),
   );
-  const values = [5, future, ...choices, ...[...tables].map((table) => placeholder_id(table, 1))];
+  // A function of the database may read the fields of a JSON argument.
+  const keys = queries.flatMap(
+    ({ statement }) => function_text(evidence, statement.sql).match(/(?<=->> ?')\w+/g) ?? [],
+  );
+  const record = Object.fromEntries(keys.map((name) => [name, value_named(catalog, name)]));
+  const values = [
+    ...(keys.length > 0 ? [record] : []),
+    5,
+    future,
+    ...choices,
+    ...[...tables].map((table) => placeholder_id(table, 1)),
+  ];
   return [
     ...(kind === 'endpoint'
       ? [
@@ -364,17 +389,30 @@ export const row_removals = ({ rows }) =>
 export const is_declined = ({ kind }, { status = 500, is_success }, index) =>
   kind === 'endpoint' && index > 0 && !is_success && status < 500;
 
+/** @type {(evidence: Evidence, outcome: Outcome) => Amendment[]} For an address or a table that is unknown. */
+export function for_refusal({ draft, catalog }, { error = '', notes }) {
+  const unknown = notes.find(({ kind }) => kind === 'unknown')?.value;
+  if (unknown?.table)
+    return [
+      amendment(true, [unknown.table, draft.sql.length], (next) =>
+        next.sql.push(...missing_sql(catalog, unknown)),
+      ),
+    ];
+  const route = /responses: \{ "([^"]+)"/.exec(error)?.[1];
+  if (!route) return [];
+  // The addresses of other services may hold generated ids.
+  const general = route.includes('://')
+    ? route.replace(/\/(\w+_\d+|[\da-f-]{36})(?=\/|$)/g, '/*')
+    : route;
+  return [setting(true, ['responses', general], { id: 'id_1' })];
+}
+
 /** @type {(evidence: Evidence) => Amendment[]} The likelier guesses come first. */
 export function amendments_for(evidence) {
   const { draft, outcomes } = evidence;
   return outcomes.flatMap((outcome, i) => {
-    const route = /responses: \{ "([^"]+)"/
-      .exec(outcome.error ?? '')?.[1]
-      .replace(/\/(\w+_\d+|[\da-f-]{36})(?=\/|$)/g, (id) =>
-        / \/v1\//.test(outcome.error ?? '') ? id : '/*',
-      );
     const observed = [
-      ...(route ? [setting(true, ['responses', route], { id: 'id_1' })] : []),
+      ...for_refusal(evidence, outcome),
       ...outcome.notes.flatMap((note) => for_note(evidence, outcome, note)),
       ...outcome.queries.flatMap((query) => for_query(evidence, outcome, query)),
     ];

@@ -23,7 +23,8 @@ const variables = [
   [/(DATABASE|DIRECT|POSTGRES|DB)\w*_UR[LI]/, 'postgresql://user:test@db.example.com/test'],
   [/URL|ORIGIN/, 'https://example.com'],
   [/(EMAIL|FROM|_TO)$/, 'shop@example.com'],
-  [/SECRET|ENCRYPTION/, secret],
+  [/ENCRYPT/, 'ab12'.repeat(16)],
+  [/SECRET/, secret],
   [/(KEY|TOKEN|_S?ID|PASS(WORD)?|USER|HOST)$/, 'test'],
 ];
 
@@ -39,6 +40,8 @@ const fields = [
   [/^(data|object|meta(data)?|attributes|payload|customdata)$/, {}],
   [/(stripe|^)customerid$/, 'cus_1'],
   [/stripesub(scription)?id$/, 'sub_1'],
+  [/sessionid$/, 'cs_1'],
+  [/paymentintent(id)?$/, 'pi_1'],
   [/priceid$/, 'price_1'],
   [/email$/, email],
   [/phone(number)?$/, '+12025550100'],
@@ -61,7 +64,9 @@ export function value_named(catalog, name) {
   const [owner] = catalog.tables
     .filter(
       ({ label, schema }) =>
-        schema !== 'storage' && own.endsWith(`${singular(label)}id`) && !own.startsWith('stripe'),
+        schema !== 'storage' &&
+        own.endsWith(`${singular(label)}id`) &&
+        !/^(stripe|sessionid)/.test(own),
     )
     .sort((a, b) => b.label.length - a.label.length);
   if (owner) return placeholder_id(owner, 1);
@@ -108,6 +113,6 @@ export function value_for_issue(issue, usual, present) {
     return issue.inclusive ? size : size + (code === 'too_small' ? 1 : -1);
   }
   const prefix = issue.prefix ?? issue.validation?.startsWith;
-  if (prefix) return `${prefix}test`;
+  if (typeof prefix === 'string') return `${prefix}test`;
   return structuredClone(values_of_types[expected ?? issue.format ?? issue.validation]) ?? usual;
 }

@@ -1,5 +1,5 @@
-// Writes a test file for a route. It runs the handler with a draft of the test, amends the draft with
-// what the handler has missed, and repeats that until no amendment takes the handler further.
+// Writes a test file for a route. It bundles the route with probes, starts the servers, and lets
+// best_trial.mjs find out by running the handler what the test must contain.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -13,7 +13,7 @@ import { read_prisma_schema } from '../project/prisma_schema.mjs';
 import { ProjectHost } from '../project/project_host.mjs';
 import { start_postgres } from '../servers/postgres_server.mjs';
 import { create_schema, guess_marker } from '../servers/schema.mjs';
-import { amendments_for, is_declined, row_removals } from './amendments.mjs';
+import { best_trial, has_effect, one_line } from './best_trial.mjs';
 import { value_named } from './guessed_values.mjs';
 import { entry_of, imported_names, nodes_of, with_probes } from './probes.mjs';
 import { entry_lines, test_text } from './source_text.mjs';
@@ -23,8 +23,6 @@ import { TrialDatabase } from './trial_database.mjs';
 
 /** @typedef {import('../project/tools.mjs').Tools} Tools */
 /** @typedef {import('./source_text.mjs').Draft} Draft */
-/** @typedef {import('./trial.mjs').Trial} Trial */
-/** @typedef {import('./amendments.mjs').Amendment} Amendment */
 
 const service_packages = new RegExp(
   '^(resend|nodemailer|postmark|mailgun\\.js|twilio|openai|next-auth|posthog-node|pusher|loops|' +
@@ -34,94 +32,7 @@ const service_packages = new RegExp(
 );
 // A stub for one of these would leave nothing to test.
 const essential_packages =
-  /supabase|prisma|drizzle|redis|webhook|^(@neon|@?hono|(stripe|pg|postgres|kysely|knex|express|zod|svix)\b)/;
-const guesses_max = 120;
-const trials_max = 250;
-
-/** @type {(trial: Trial) => number[]} An earlier number matters more. */
-function score_of({ outcomes }) {
-  const sum = (/** @type {(outcome: Trial['outcomes'][0]) => unknown} */ count) =>
-    outcomes.reduce((total, one) => total + Number(count(one)), 0);
-  return [
-    sum(({ is_success, effects }) => is_success && effects.size > 0),
-    sum(({ is_success, effects }) => is_success && effects.size),
-    sum(({ is_success, effects, error }) => is_success && effects.size > 0 && !error),
-    sum(
-      ({ notes }) =>
-        new Set(notes.flatMap(({ kind, value }) => (kind === 'reached' ? value : []))).size,
-    ),
-  ];
-}
-
-/** @type {(trial: Trial, other: Trial, length?: number) => number} Positive if the first one is better. */
-function compare(trial, other, length) {
-  const others = score_of(other);
-  return (
-    score_of(trial)
-      .slice(0, length)
-      .map((number, i) => number - others[i])
-      .find(Boolean) ?? 0
-  );
-}
-
-/** @param {string} [text] */
-const one_line = (text = '') => text.replace(/\s+/g, ' ').replace(/^(.{240}).+/u, '$1…');
-
-/** @type {(trials: Trials, first: Draft, words: Set<string>) => Promise<Trial>} */
-async function best_trial(trials, first, words) {
-  let best = /** @type {Trial} */ (await trials.run(first));
-  /** @param {Pick<Amendment, 'apply'>[]} amendments */
-  const attempt = (amendments) => {
-    const draft = structuredClone(best.draft);
-    for (const { apply } of amendments) apply(draft);
-    return trials.run(draft);
-  };
-  const tried = new Set();
-  for (let guesses = 0; trials.count < trials_max;) {
-    const { catalog = { tables: [], functions: [] }, function_bodies = {} } =
-      trials.setting.database ?? {};
-    const all = amendments_for({ ...best, catalog, function_bodies, words });
-    const needed = all.filter(
-      ({ is_needed, key }) => is_needed && !tried.has(key) && tried.add(key),
-    );
-    if (needed.length > 0) {
-      const together = await attempt(needed);
-      if (together) best = together;
-      else for (const one of needed) best = (await attempt([one])) ?? best;
-      continue;
-    }
-    // A guess that was useless may help once the handler has got further.
-    const key_of = (/** @type {Amendment} */ { key }) => `${key} ${score_of(best)}`;
-    const open = all.filter((one) => !one.is_needed && !tried.has(key_of(one)));
-    const guess = open.find(({ key }) => !tried.has(`guess ${key}`)) ?? open[0];
-    if (guess && ++guesses <= guesses_max) {
-      tried.add(key_of(guess)).add(`guess ${guess.key}`);
-      const next = await attempt([guess]);
-      if (next && compare(next, best) > 0) best = next;
-      continue;
-    }
-    const failed = best.outcomes.find(
-      (one, i) => !one.is_success && !is_declined(best.draft, one, i),
-    );
-    if (!failed || score_of(best)[0] === 0) break;
-    best =
-      (await attempt([
-        { apply: (draft) => (draft.left_out[failed.label] = one_line(failed.error)) },
-      ])) ?? best;
-  }
-  for (const removal of score_of(best)[0] > 0 ? row_removals(best.draft) : []) {
-    const next = await attempt([removal]);
-    const fails = (/** @type {Trial} */ { outcomes }) =>
-      outcomes.filter((one) => !one.is_success).length;
-    // A row that would return as another's parent is better stated.
-    const is_parent =
-      next &&
-      Object.keys(next.rows).some((table) => best.draft.rows[table] && !next.draft.rows[table]);
-    if (next && !is_parent && compare(next, best, 3) >= 0 && fails(next) <= fails(best))
-      best = next;
-  }
-  return best;
-}
+  /redis|webhook|^@?(supabase|prisma|drizzle|neon|hono|stripe|pg|postgres|kysely|knex|express|zod|svix)/;
 
 /** @type {typeof bundle_project} It adds each package that is not installed to `replaced`. */
 async function first_bundle(tools, project) {
@@ -292,6 +203,10 @@ export async function new_test_file(tools, file, route, more = []) {
   const notes = failure
     ? [`// TODO: the project's schema cannot be applied: ${one_line(failure)}`]
     : [];
+  if (more.length > 0)
+    notes.push(
+      `// TODO: check the stubs for what is not installed or cannot run here: ${more.join(', ')}`,
+    );
   if (draft.sql.length > 0) {
     const schema = save_guessed_schema(file, draft.sql, files);
     notes.push(
@@ -303,7 +218,7 @@ export async function new_test_file(tools, file, route, more = []) {
     notes.push(
       `assumePostgres: true,  // TODO: the schema is for ${prisma_schema.provider}, whose locks and isolation differ`,
     );
-  if (score_of(best)[0] === 0) {
+  if (!outcomes.some(has_effect)) {
     const error = outcomes.find((one) => one.error)?.error;
     notes.push(
       `// TODO: in a trial, the handler ${error ? `stopped at this: ${one_line(error)}` : 'changed nothing.'}`,

@@ -32,6 +32,7 @@ function operands_of(node) {
       node.discriminant,
       ...node.cases.flatMap((/** @type {Node} */ one) => one.test ?? []),
     ];
+  if (type === 'LogicalExpression') return ['branch', null, right];
   if (type === 'ForOfStatement') return ['isArray', null, right];
   if (type === 'MemberExpression' && node.computed) return ['has', node.object, node.property];
   if (type === 'BinaryExpression' && left.operator === 'typeof')

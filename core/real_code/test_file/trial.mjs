@@ -12,6 +12,7 @@ import { targets_of } from './test_options.mjs';
  * @property {string} label  the key of the request in the draft's `left_out`
  * @property {number} [status]  a refusal has none
  * @property {boolean} is_success
+ * @property {number} calls
  * @property {string} [error]
  * @property {import('../process/trial.js').Note[]} notes
  * @property {{ statement: Statement, reply: Reply }[]} queries
@@ -20,7 +21,7 @@ import { targets_of } from './test_options.mjs';
  */
 /** @typedef {import('../servers/postgres_session.mjs').Statement} Statement */
 /** @typedef {import('../servers/postgres_steps.mjs').Reply} Reply */
-/** @typedef {{ draft: Draft, outcomes: Outcome[], rows: Record<string, Record<string, unknown>> }} Trial */
+/** @typedef {{ draft: Draft, outcomes: Outcome[], rows: Draft['rows'] }} Trial */
 
 const steps_max = 200;
 
@@ -51,8 +52,11 @@ export class Trials {
     });
   }
 
-  /** @type {(draft: Draft) => Promise<Trial | undefined>} Returns nothing if the rows are invalid. */
-  async run(draft) {
+  /**
+   * Returns nothing if the rows are invalid. The call with the number `lost` of each request is lost.
+   * @type {(draft: Draft, lost?: number) => Promise<Trial | undefined>}
+   */
+  async run(draft, lost) {
     const { file, database, redis = '' } = this.setting;
     this.count += 1;
     if (database && !(await database.start(draft))) return undefined;
@@ -73,22 +77,24 @@ export class Trials {
     this.#stripe_updates = [];
     this.#redis_state = redis;
     /** @type {Trial} */
-    const trial = { draft, outcomes: [], rows: (await database?.first_rows()) ?? {} };
+    const trial = { draft, outcomes: [], rows: (await database?.added_rows()) ?? {} };
     /** @type {object[]} One process serves all requests, because it takes long to load. */
     let events = [];
     for (const [i, label] of labels.entries()) {
-      const outcome = await this.#serve(events, i + 1, Math.min(i + 1, stripe.states.length));
+      const outcome = await this.#serve(events, i + 1, Math.min(i + 1, stripe.states.length), lost);
       if (outcome.status === undefined) events = [];
+      await database?.close_all();
       trial.outcomes.push({ ...outcome, label });
     }
     return trial;
   }
 
-  /** @type {(events: object[], number: number, version: number) => Promise<Outcome>} */
-  async #serve(events, number, version) {
+  /** @type {(events: object[], number: number, version: number, lost?: number) => Promise<Outcome>} */
+  async #serve(events, number, version, lost) {
     /** @type {Outcome} */
     const outcome = {
       label: '',
+      calls: 0,
       is_success: false,
       notes: (this.#notes = []),
       queries: [],
@@ -119,7 +125,7 @@ export class Trials {
         Object.assign(outcome, {
           status,
           is_success,
-          error: _report.error ?? (is_success ? undefined : _body || `the status is ${status}`),
+          error: _report.error || (is_success ? undefined : _body || `the status is ${status}`),
         });
       }
       const timers = pending.filter(
@@ -128,11 +134,9 @@ export class Trials {
       const next =
         pending.find((one) => 'call' in one) ?? timers.sort((a, b) => a.delay_ms - b.delay_ms)[0];
       pending = pending.filter((one) => one !== next);
-      event =
-        next &&
-        ('call' in next
-          ? { call: next.call, ...(await this.#answer(next, outcome, version)) }
-          : { timer: next.timer });
+      if (!next?.call) event = next && { timer: next.timer };
+      else if (++outcome.calls === lost) event = { call: next.call, failure: 'timeout' };
+      else event = { call: next.call, ...(await this.#answer(next, outcome, version)) };
     }
     for (const { table, has_grown } of (await this.setting.database?.changes()) ?? []) {
       outcome.effects.add(table);

@@ -35,7 +35,6 @@ export class TrialDatabase {
   /** @type {(draft: import('./source_text.mjs').Draft) => Promise<boolean>} False if its rows are invalid. */
   async start({ sql, rows, user }) {
     const { admin } = this.server;
-    for (const name of this.#held.keys()) await this.close(name);
     await this.changes();
     for (const oid of Object.keys(this.#current.tables)) this.data.forget_table(Number(oid));
     await admin.query('SET session_replication_role = replica');
@@ -81,15 +80,12 @@ export class TrialDatabase {
     );
   }
 
-  /** The first row that the draft has added to each table, with its defaults and placeholders. */
-  async first_rows() {
-    /** @type {Record<string, Record<string, unknown>>} */
+  /** The rows that the draft has added to each table, with their defaults and placeholders. */
+  async added_rows() {
+    /** @type {Record<string, Record<string, unknown>[]>} */
     const rows = {};
     for (const [oid, { added }] of Object.entries(this.#current.tables))
-      [rows[this.data.table(Number(oid)).label]] = await this.data.records(
-        Number(oid),
-        added.slice(0, 1),
-      );
+      rows[this.data.table(Number(oid)).label] = await this.data.records(Number(oid), added);
     return rows;
   }
 
@@ -116,6 +112,10 @@ export class TrialDatabase {
     if (is_held) this.#held.set(name, session);
     else this.#idle.push(session);
     return { ...response, written: [], is_held };
+  }
+
+  async close_all() {
+    for (const name of this.#held.keys()) await this.close(name);
   }
 
   /** @param {string} name */
