@@ -1,7 +1,5 @@
 #include "cli/loader.h"
 
-#include <cerrno>
-#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
@@ -10,6 +8,7 @@
 #include <system_error>
 
 #include "cli/common.h"
+#include "cli/loader_pipes.h"
 #include "cli/protected_files.h"
 #include "core/base/escape.h"
 #include "core/base/hash.h"
@@ -57,44 +56,6 @@ class LoaderFolder {
   std::filesystem::path path_;
 };
 
-// The two named pipes of a loader that answers a project's questions; see main.mjs. The loader and
-// its servers end when these are closed, however this program ends.
-class LoaderPipes {
- public:
-  // Returns when the loader has written its files.
-  explicit LoaderPipes(const LoaderFolder& folder)
-      // A pipe that is also open for reading raises no SIGPIPE. No other child inherits either pipe.
-      : questions_(std::fopen(folder.file("questions").c_str(), "r+e"), std::fclose),
-        answers_(std::fopen(folder.file("answers").c_str(), "re"), std::fclose) {
-    (void)read_line();
-  }
-
-  Result<std::string> ask(std::string_view question) {
-    const std::string line = std::string(question) + "\n";
-    const bool is_sent = questions_ != nullptr &&
-                         std::fwrite(line.data(), line.size(), 1, questions_.get()) == 1 &&
-                         std::fflush(questions_.get()) == 0;
-    const std::string answer = is_sent ? read_line() : std::string();
-    if (answer.empty()) return Error{"the process that runs the project has ended"};
-    if (answer.starts_with('!')) return Error{answer.substr(1)};
-    return answer;
-  }
-
- private:
-  std::string read_line() {
-    std::string line;
-    for (int byte = 0; answers_ != nullptr && (byte = std::getc(answers_.get())) != '\n';) {
-      if (byte != EOF) line += static_cast<char>(byte);
-      if (byte == EOF && (std::feof(answers_.get()) != 0 || errno != EINTR)) return {};
-    }
-    return line;
-  }
-
-  using File = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
-  File questions_;
-  File answers_;
-};
-
 // The user's paths go into a file, so that no shell ever sees them. `on_input` receives each file
 // that the loader has read, even if it has failed. With `connects`, a project stays connected.
 Result<std::string> run_loader(Json request, const OnPath& on_input = protect_input,
@@ -116,14 +77,15 @@ Result<std::string> run_loader(Json request, const OnPath& on_input = protect_in
   // With exec, this program is the loader's parent, whose end serve_finding.mjs waits for.
   std::string command = (is_windows ? "node " : "exec node ") + folder.quoted("main.mjs") + " 2>" +
                         folder.quoted("log");
+  const std::string questions = folder.file("questions");
+  const std::string answers = folder.file("answers");
   if (connects) {
-    const std::string questions = folder.quoted("questions");
-    const std::string answers = folder.quoted("answers");
-    command = "mkfifo " + questions + " " + answers + " || exit; " + command + " <" + questions +
-              " >" + answers + " &";
+    command = "mkfifo " + shell_quoted(questions) + " " + shell_quoted(answers) + " || exit; " +
+              command + " <" + shell_quoted(questions) + " >" + shell_quoted(answers) + " &";
   }
   const int status = std::system(command.c_str());  // NOLINT(cert-env33-c): also works under Node
-  const auto pipes = connects && status == 0 ? std::make_shared<LoaderPipes>(folder) : nullptr;
+  std::shared_ptr<LoaderPipes> pipes;
+  if (connects && status == 0) pipes = std::make_shared<LoaderPipes>(questions, answers);
   const Result<std::string> inputs = platform::read_file(folder.file("inputs"));
   std::istringstream lines(inputs ? inputs.value() : std::string());
   for (std::string line; std::getline(lines, line);) on_input(line);

@@ -2,8 +2,9 @@
 // file "output", or else the file "error" with one message. The file "inputs" lists the files that were read.
 //
 // After loading a project, this program prints an empty line. It then reads a question from each line
-// of its input and prints the answer, until that input ends.
+// of its input and prints the answer, until that input ends. Both begin with the question's number.
 
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { design_script } from './project/design_script.mjs';
@@ -36,19 +37,20 @@ const message_of = (error) => (error instanceof InputError ? error.message : `th
 /** @param {ProjectHost} host  An answer is JSON, or "!" and the reason why there is none. */
 async function answer_questions(host) {
   process.on('SIGINT', () => {}); // the command line still explains what it has found
-  const lines = createInterface(process.stdin).on('close', () => process.exit());
   /** @type {string | undefined} After an error, the servers are in an unknown state. */
   let failure;
-  process.stdout.write('\n');
-  for await (const line of lines) {
-    const space = line.indexOf(' ');
+  const lines = createInterface(process.stdin).on('line', async (line) => {
+    const [, number, program, question] = /^(\d+) (\w+) (.*)$/s.exec(line) ?? [];
+    let answer;
     try {
-      process.stdout.write(`${failure ?? JSON.stringify(await host.answer(line.slice(0, space), JSON.parse(line.slice(space))))}\n`);
+      answer = failure ?? JSON.stringify(await host.answer(program, JSON.parse(question)));
     } catch (error) {
-      failure = `!${message_of(error).replace(/\s+/g, ' ')}`;
-      process.stdout.write(`${failure}\n`);
+      failure ??= `!${message_of(error).replace(/\s+/g, ' ')}`;
     }
-  }
+    process.stdout.write(`${number} ${failure ?? answer}\n`);
+  });
+  process.stdout.write('\n');
+  await once(lines, 'close');
 }
 
 const request = JSON.parse(readFileSync(beside('request.json'), 'utf8'));

@@ -11,6 +11,7 @@
 #include "core/programs/recording/recording.h"
 #include "core/run/design_info.h"
 #include "core/run/faults/fault_entries.h"
+#include "core/run/script_bundle.h"
 #include "core/scenario/registry.h"
 #include "core/search/fuzz/long_run.h"
 #include "core/verify/drivers/check_search.h"
@@ -52,6 +53,7 @@ constexpr std::uint64_t runs_min = 200;
 // The random runs have found something new if their abstract states have grown by a twentieth.
 constexpr std::uint64_t news_divisor = 20;
 constexpr std::int64_t after_failure_ms = 2'000;
+constexpr std::int64_t project_proof_ms = 45'000;
 constexpr std::uint64_t saturated_runs_min = 5'000;
 // Each such run takes many steps, and no further run can turn the verdict into a pass.
 constexpr std::uint64_t undecided_runs_max = 8;
@@ -140,6 +142,10 @@ class Verifier {
     if (!random) return random.failure();
     random_ = std::move(random).value();
     report_.is_fruitless = random_->activity().is_fruitless;
+    if (may_finish() && has_project(scenario_.setup.code)) {
+      usual_deadline_ms_ = std::exchange(*control_.deadline_ms, project_proof_ms);
+      findings_.set_limits(control_);
+    }
     SearchControl probed = control_;
     probed.execute = timed_probe_.watching(control_.execute);
     TimedChecks timed({findings_, random_->initial(), random_->activity(), probed, report_,
@@ -181,6 +187,7 @@ class Verifier {
       }
       drop_doubtful_proofs();
       exclude_decided();
+      end_extension(timed);
       shorten_after_failure();
     }
     report_.stop = reason_to_stop();
@@ -269,9 +276,20 @@ class Verifier {
 
   bool may_finish() const { return request_.finishing_ms_max > 0 && control_.deadline_ms; }
 
+  // Real programs respond slowly at first. A project therefore gets more than the usual time until
+  // it has a proof for one fault, or a violation and a complete check without faults.
+  void end_extension(const TimedChecks& timed) {
+    if (!usual_deadline_ms_) return;
+    const std::uint32_t faults_max = has_violation() ? 0 : 1;
+    if (timed.has_work() && timed.faults() <= faults_max) return;
+    control_.deadline_ms = std::max(*usual_deadline_ms_, control_.elapsed_ms());
+    usual_deadline_ms_.reset();
+  }
+
   // The user will change the design anyway, so its other properties get only a little more time.
   void shorten_after_failure() {
     if (!may_finish() || !is_design() || report_.verdict() != RunVerdict::not_as_expected) return;
+    if (usual_deadline_ms_) return;
     *control_.deadline_ms =
         std::min(*control_.deadline_ms, control_.elapsed_ms() + after_failure_ms);
   }
@@ -635,6 +653,7 @@ class Verifier {
   SearchControl control_;  // with the memory budget of one search
   const OnVerifyProgress& on_progress_;
   std::int64_t switched_ms_ = 0;
+  std::optional<std::int64_t> usual_deadline_ms_;  // while a project has a later one
   VerifyReport report_;
   VerifyFindings findings_;
   fuzz::Options options_;

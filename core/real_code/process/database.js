@@ -34,6 +34,7 @@ export function readable_sql({ sql, values = [] }) {
       return /^-?\d+(\.\d+)?$/.test(value) ? value : `'${value}'`;
     })
     .replace(/ AND 1=1| OFFSET 0\b|;? ?$/g, '')
+    .replace(/(WHERE|=) \(([^()]*)\)(?= [A-Z]{5}|$)/g, (all, word, inner) => (/\bselect\b/i.test(inner) ? all : `${word} ${inner}`))
     .trim();
 }
 

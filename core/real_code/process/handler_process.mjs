@@ -22,7 +22,8 @@ export class HandlerProcess {
     [
       ...(permission_flag ? [permission_flag, `--allow-fs-read=${runner}`] : []),
       '--no-warnings',
-      '--max-semi-space-size=32',
+      // Most objects live only as long as one heap, and optimised code would not outlive their classes.
+      ...['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc', '--no-opt'],
       runner,
     ],
     {

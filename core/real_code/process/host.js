@@ -120,7 +120,7 @@ export const with_others_unsupported = (name, members, advice) => Object.setProt
 
 /** @type {(value: any, depth?: number) => string} A value as a finding shows it. */
 export function shown(value, depth = 0) {
-  if (value instanceof Error) return `${value.name}: ${value.message}`;
+  if (value instanceof Error) return `${value.name}: ${value.message.replace(/\s+/g, ' ').trim()}`;
   if (typeof value === 'function') return '…';
   if (typeof value === 'string') return JSON.stringify(shortened(masked(value), 40));
   if (typeof value !== 'object' || value === null) return String(value);

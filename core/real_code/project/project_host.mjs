@@ -30,6 +30,8 @@ export class ProjectHost {
   #postgres;
   /** @type {Awaited<ReturnType<typeof start_redis>> | undefined} */
   #redis;
+  /** @type {Map<string, Promise<unknown>>} The latest task of each program. */
+  #queues = new Map();
 
   /** @param {ConstructorParameters<typeof HandlerProcess>} bundle */
   constructor(...bundle) {
@@ -65,7 +67,14 @@ export class ProjectHost {
 
   /** @param {object} data  the module "netsplit:data" */
   configure(data) {
-    this.process.configure(data, async (statement) => this.#postgres?.describe(statement));
+    this.process.configure(data, (statement) => this.#in_turn('postgres', async () => this.#postgres?.describe(statement)));
+  }
+
+  /** @type {<T>(program: string, task: () => Promise<T>) => Promise<T>} The programs run side by side. */
+  #in_turn(program, task) {
+    const result = (this.#queues.get(program) ?? Promise.resolve()).then(task);
+    this.#queues.set(program, result.catch(() => {}));
+    return result;
   }
 
   /** @param {Record<string, any>[]} events */
@@ -76,9 +85,9 @@ export class ProjectHost {
       payload ? { ...command, fields: { ...command.fields, _payload: this.contents.add(payload) } } : command);
   }
 
-  /** @type {(program: string, question: any) => Promise<any>} Requires: one question at a time. */
+  /** @type {(program: string, question: any) => Promise<any>} */
   async answer(program, question) {
-    if (program === 'process') return this.#commands_after(question);
+    if (program === 'process') return this.#in_turn(program, () => this.#commands_after(question));
     /** @type {NodeJS.Timeout | undefined} */
     let timer;
     const timeout = new Promise((resolve, reject) => {
@@ -86,6 +95,6 @@ export class ProjectHost {
       timer = setTimeout(() => reject(error()), 1000 * answer_s_max);
     });
     const server = program === 'redis' ? this.#redis : this.#postgres;
-    return Promise.race([server?.answer(question), timeout]).finally(() => clearTimeout(timer));
+    return Promise.race([this.#in_turn(program, async () => server?.answer(question)), timeout]).finally(() => clearTimeout(timer));
   }
 }

@@ -60,32 +60,29 @@ std::shared_ptr<ProjectAnswers> ProjectAnswers::of(std::string_view line) {
 
 bool ProjectAnswers::is_saved(std::string_view line) { return take_field(line) == saved_id; }
 
-std::optional<std::string> ProjectAnswers::known_answer(std::uint64_t hash) {
-  const std::lock_guard lock(guard_);
-  const auto known = answers_.find(hash);
-  if (known == answers_.end()) return std::nullopt;
-  if (recorded_ != nullptr) recorded_->insert(*known);
-  return known->second;
-}
-
 Result<std::string> ProjectAnswers::answer(std::string_view question) {
   Hasher hasher;
   hasher.text(question);
   const std::uint64_t hash = hasher.digest();
-  if (std::optional<std::string> known = known_answer(hash)) return *std::move(known);
-  const std::lock_guard asking(asking_);
-  if (std::optional<std::string> known = known_answer(hash)) return *std::move(known);
-  if (!ask_) {
-    return Error{
-        "a saved finding has only its own run; to try another one, run \"netsplit verify\" on the "
-        "test file"};
+  std::unique_lock lock(guard_);
+  answered_.wait(lock, [&] { return !open_questions_.contains(hash); });
+  if (!answers_.contains(hash)) {
+    if (!ask_) {
+      return Error{
+          "a saved finding has only its own run; to try another one, run \"netsplit verify\" on "
+          "the test file"};
+    }
+    open_questions_.insert(hash);
+    lock.unlock();
+    Result<std::string> answer = ask_(question);
+    lock.lock();
+    open_questions_.erase(hash);
+    answered_.notify_all();
+    if (!answer) return answer;
+    answers_.emplace(hash, std::move(answer).value());
   }
-  Result<std::string> answer = ask_(question);
-  if (!answer) return answer;
-  const std::lock_guard lock(guard_);
-  answers_.emplace(hash, answer.value());
-  if (recorded_ != nullptr) recorded_->emplace(hash, answer.value());
-  return answer;
+  if (recorded_ != nullptr) recorded_->emplace(hash, answers_.at(hash));
+  return answers_.at(hash);
 }
 
 std::string ProjectAnswers::record(const std::function<void()>& run) {

@@ -4,12 +4,13 @@
 // In a saved finding it has the answers themselves, so that the finding replays without any program.
 #pragma once
 
+#include <condition_variable>
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
-#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -20,7 +21,7 @@ namespace netsplit::script {
 
 class ProjectAnswers {
  public:
-  // Both the question and the answer are one line. It is never called by two threads at once.
+  // Both the question and the answer are one line. Several threads may call it at once.
   using Ask = std::function<Result<std::string>(std::string_view question)>;
 
   // Only the latest few projects stay connected. An id that is still connected keeps its programs.
@@ -36,11 +37,10 @@ class ProjectAnswers {
   std::string record(const std::function<void()>& run);
 
  private:
-  std::optional<std::string> known_answer(std::uint64_t hash);
-
-  std::mutex asking_;  // taken before `guard_`, so that other threads still get known answers
   Ask ask_;
   std::mutex guard_;
+  std::condition_variable answered_;
+  std::set<std::uint64_t> open_questions_;
   std::unordered_map<std::uint64_t, std::string> answers_;  // by the hash of the question
   std::map<std::uint64_t, std::string>* recorded_ = nullptr;
 };
