@@ -31,6 +31,7 @@ constexpr std::uint64_t untimed_weight = 12;
 // A proof that is within reach is worth more than further random runs.
 constexpr std::uint64_t near_proof_weight = 170;
 // A check that cannot finish may still find a short counterexample.
+constexpr std::uint64_t extension_random_weight = 15;  // most of their steps are new to a project
 constexpr std::uint64_t hopeless_weight = 2;
 constexpr std::uint64_t quick_atomic_states = 10'000;
 // At first, this share of the random runs' work goes to sweeps.
@@ -243,6 +244,7 @@ class Verifier {
     if (timed.is_hopeless()) timed_.weight = hopeless_weight;
     if (untimed.is_hopeless()) untimed_.weight = hopeless_weight;
     simulation_.weight = single_faults_lead() ? single_fault_lead_weight : random_weight;
+    if (usual_deadline_ms_ && !has_single_faults()) simulation_.weight = extension_random_weight;
   }
 
   // The search that is behind its share, or nothing if the verification is over.

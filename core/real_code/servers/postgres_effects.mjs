@@ -41,7 +41,7 @@ import { harmless_setting, statement_kinds, without_timeouts } from './sql_text.
  * @property {number[]} ready  the slots of the sessions that wait for nothing
  * @property {number[]} tables  that the session may have written
  * @property {boolean} [is_unfinished]  more than the commit of the statement is left
- * @property {boolean} [uses_inputs]  it has read the clock or the seed, or may still do so
+ * @property {boolean} [uses_inputs]  it has read the clock or the seed
  * @property {boolean} [has_committed]  a write
  * @property {Reply} [reply]
  * @property {number} [transaction_ms]
@@ -223,7 +223,7 @@ export class PostgresEffects {
       this.mentions(session, /set\s+constraints/i);
     effect.is_unfinished = progress !== 'ended' && (live.pause !== 'commit' || may_do_more);
     const reads_clock = live.reports.has('clock');
-    effect.uses_inputs = reads_clock || live.reports.has('random') || effect.is_unfinished;
+    effect.uses_inputs = reads_clock || live.reports.has('random');
     effect.transaction_ms = reads_clock ? inputs.transaction_ms : session.transaction_ms;
     if (reads_clock && written.length > 0)
       effect.data.clock_ms = Math.max(data.clock_ms, inputs.statement_ms);

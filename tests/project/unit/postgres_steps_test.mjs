@@ -82,6 +82,7 @@ const text_of = ({ error, results }) => error?.code ?? results.at(-1).rows.join(
 class Run {
   sessions = [];
   settings = {};
+  payloads = {};
 
   constructor({ steps, contents, initial } = plain) {
     Object.assign(this, { steps, contents, state: initial, data: initial });
@@ -94,8 +95,8 @@ class Run {
   /** Returns the rows or the error's code, or else the status of the session. */
   async step(name, kind, sql, inputs = { transaction_ms: 1e12, statement_ms: 1e12, seed: 0.5 }) {
     const names = [...this.sessions.map((one) => one.name), name];
-    const payload =
-      sql && this.contents.add({ statement: { sql, settings: this.settings[name] }, inputs });
+    if (sql) this.payloads[name] = this.contents.add({ statement: { sql, settings: this.settings[name] }, inputs });
+    const payload = kind === 'close' ? undefined : this.payloads[name];
     const step = await this.steps.answer({
       state: this.state,
       session: names.indexOf(name),

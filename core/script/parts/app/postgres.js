@@ -62,7 +62,7 @@ export class Postgres extends Part {
       } else {
         await ctx.sleep(0); // any other event of this instant may come first
       }
-      response = this.step(name, "resume");
+      response = this.step(name, "resume", _payload);
     }
     if (this.session(name)) ctx.after(idle_timeout, "idle", { name });
     return response;
