@@ -48,7 +48,8 @@ endfunction()
 function(netsplit_embed_script_texts out)
   set(folder ${PROJECT_SOURCE_DIR}/core/script)
   file(GLOB files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/protocols/*.js ${PROJECT_SOURCE_DIR}/scenarios/11-designs/*.js
-    ${folder}/interpreter/*.js ${folder}/parts/*.js ${folder}/parts/app/*.js)
+    ${folder}/interpreter/*.js ${folder}/parts/*.js ${PROJECT_SOURCE_DIR}/core/real_code/comparison/*.js
+    ${PROJECT_SOURCE_DIR}/core/real_code/released/*.js ${PROJECT_SOURCE_DIR}/core/real_code/simulation/*.js)
   list(APPEND files ${folder}/starter.js ${folder}/netsplit.d.ts)
   set(generated ${NETSPLIT_GENERATED}/embedded_script_texts.cpp)
   add_custom_command(OUTPUT ${generated}

@@ -1,16 +1,18 @@
-// The modules that core/real_code/bundle.mjs provides to core/real_code/process. The type check does not install the libraries.
+// What core/real_code/process gets from its bundle and from runner.mjs.
 declare module 'netsplit:data' {
   const data: {
-    targets: any[], stripe: any, models: Record<string, any>, enums: Record<string, string[]>,
-    has_database: boolean, reads_ttl: boolean, uses_deno: boolean, uses_redis: boolean, uses_supabase: boolean,
+    targets: any[], stripe: any, catalog: import('../../core/real_code/servers/catalog.mjs').Catalog,
+    file_offsets: Record<string, number>, own_lines: Record<number, string>, package_lines: [number, string][],
+    clock_offset_ms: number, postgres_version: string, postgres_settings: Record<string, string>,
+    uses_deno: boolean, uses_redis: boolean, trial?: any,
   };
   export default data;
 }
 declare module 'netsplit:routes';
 declare module 'netsplit:test';
-declare module '@noble/hashes/*';
-declare module 'buffer/';
-declare module 'decimal.js';
-declare module 'events/';
-declare module 'readable-stream';
-declare module 'whatwg-fetch';
+declare const netsplitRunner: {
+  require: (name: string) => any, process: NodeJS.Process, data: unknown, ask: (question: unknown) => any,
+  context: import('node:async_hooks').AsyncLocalStorage<any>,
+};
+declare const netsplitShared: Map<string, any>;
+declare const WebAssembly: any;

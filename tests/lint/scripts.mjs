@@ -33,7 +33,7 @@ const strict = {
   allowJs: true, checkJs: true, noEmit: true, strict: true, skipLibCheck: true, target: ts.ScriptTarget.ES2022,
 };
 const in_node = {
-  ...strict, module: ts.ModuleKind.Node16, lib: ['lib.es2022.d.ts'], types: ['node'], typeRoots: [here('node_modules/@types')],
+  ...strict, module: ts.ModuleKind.Node16, lib: ['lib.es2023.d.ts'], types: ['node'], typeRoots: [here('node_modules/@types')],
 };
 const in_page = {
   ...strict, module: ts.ModuleKind.ES2022, moduleResolution: ts.ModuleResolutionKind.Bundler,
@@ -41,14 +41,15 @@ const in_page = {
 };
 const in_interpreter = {
   ...strict, skipLibCheck: false, module: ts.ModuleKind.ES2022, lib: ['lib.es2022.d.ts'], types: [],
+  paths: { 'netsplit/parts/*': [here('../../core/script/parts/*')] },
 };
 const page_types = [here('page.d.ts'), here('../../web/editor/page.d.ts')];
 const protocol_types = relative('', here('../../core/script/netsplit.d.ts'));
 
 // Modules run in Node, the core's and the library's scripts in the interpreter, everything else in the page or its workers.
 export function typescript(files) {
-  const is_module = (file) => /\.[cm]js$/.test(file) || file.startsWith('core/real_code/');
-  const in_core = (file) => /^(core|scenarios)\//.test(file);
+  const is_module = (file) => /\.[cm]js$/.test(file) || file.startsWith('core/real_code/process/');
+  const in_core = (file) => /^(core|scenarios)\//.test(file) && !is_module(file);
   return [
     ...type_errors(files.filter(is_module), in_node, [here('runtime.d.ts')]),
     ...type_errors([...files.filter(in_core), protocol_types], in_interpreter),

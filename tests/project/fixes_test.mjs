@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { netsplit, read, write, write_test } from './harness.mjs';
 
-const source = readFileSync(new URL('../../core/script/parts/app/fixes.js', import.meta.url), 'utf8');
+const source = readFileSync(new URL('../../core/real_code/comparison/fixes.js', import.meta.url), 'utf8');
 const { fixes } = await import(`data:text/javascript,${encodeURIComponent(source)}`);
 
 const imports = {

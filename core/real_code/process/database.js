@@ -1,4 +1,4 @@
-// A connection to PostgreSQL. It sends each statement to core/script/parts/app/postgres.js, and
+// A connection to PostgreSQL. It sends each statement to core/real_code/simulation/postgres.js, and
 // notes in the request's report what the statement has done.
 
 import project from 'netsplit:data';

@@ -1,4 +1,4 @@
-// The process's connection to the simulator (core/script/parts/app/process_node.js).
+// The process's connection to the simulator (core/real_code/simulation/process_node.js).
 //
 // Events:    { request, number, now, seed, explains, day, shift }   { call, result }   { call, failure }   { timer }
 // Commands:  { call, to, message, fields, payload, is_http }   { timer, delay_ms }   { cancel }

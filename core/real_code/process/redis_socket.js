@@ -1,5 +1,5 @@
 // The server's side of a connection to Redis. It answers the handshake and queues a transaction
-// itself, and sends all else to core/script/parts/app/real_redis.js, one command at a time.
+// itself, and sends all else to core/real_code/simulation/real_redis.js, one command at a time.
 
 import { call_part, current_site, host, refuse, replace_advice, shown } from './host.js';
 import { bulk, read_frame, readable } from './resp.js';

@@ -45,7 +45,7 @@ const refunded_charge = ({ charge, payment_intent }, state) =>
   state[charge] ?? Object.values(state).find((one) => one.object === 'charge' && one.payment_intent === payment_intent);
 
 /**
- * The limit that Stripe puts on such requests, as core/script/parts/app/service.js enforces it, with the
+ * The limit that Stripe puts on such requests, as core/real_code/simulation/service.js enforces it, with the
  * error for a request beyond it.
  * @type {(route: string, fields: Fields, state: Record<string, StripeObject>, day: number) =>
  *   { quota: object, error: { code?: string, message: string } } | undefined}

@@ -1,5 +1,5 @@
 // PostgreSQL as a function: a state and an operation give the next state, and perhaps a reply.
-// core/script/parts/app/postgres.js asks the questions, and the command line memoises the answers.
+// core/real_code/simulation/postgres.js asks the questions, and the command line memoises the answers.
 //
 // Two paths lead to the same state if they have the same committed data, and if each open session
 // has the same history. Under read committed, a statement that tests no lock cannot notice what

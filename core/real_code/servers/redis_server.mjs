@@ -1,4 +1,4 @@
-// Answers the questions of core/script/parts/app/real_redis.js. A step is a pure function from a
+// Answers the questions of core/real_code/simulation/real_redis.js. A step is a pure function from a
 // state and a request of process/redis_socket.js to the next state, the reply and the changes.
 // A state holds values rather than Redis's encodings, so equal data has an equal hash.
 

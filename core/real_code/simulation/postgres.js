@@ -1,7 +1,7 @@
 // The node for a real PostgreSQL. Its data and its sessions are hashes, and each of its steps is a
 // question to core/real_code/servers/postgres_steps.mjs. The node decides when a session continues.
-import { Part } from "../part.js";
-import { with_replaced_words } from "./app_outcome.js";
+import { Part } from "netsplit/parts/part.js";
+import { with_replaced_words } from "../comparison/app_outcome.js";
 import { ask, withhold_proof } from "./recorded.js";
 
 /** @typedef {{ name: string, status: "idle" | "paused" | "waiting" | "ready" }} Session */
@@ -104,7 +104,7 @@ export class Postgres extends Part {
     return this.rows(table).find((row) => row.id === id) ?? null;
   }
 
-  /** @returns {import("../comparison.js").Outcome} It lists only what differs from the initial rows. */
+  /** @returns {import("netsplit/parts/comparison.js").Outcome} It lists only what differs from the initial rows. */
   records() {
     return Object.fromEntries(
       changed_tables(this).map(({ table, has_others, removed, added }) => [

@@ -1,13 +1,13 @@
 // Finds the cause of a run's most harmful difference. Each cause has probes: reference runs with only
 // that irregularity. The cause is the simplest one whose probes differ in the same place and way.
-import { reference_run } from "../outcomes.js";
+import { reference_run } from "netsplit/parts/outcomes.js";
 import { is_response } from "./app_outcome.js";
-import { same_second } from "./provider.js";
+import { same_second } from "../simulation/provider.js";
 import { closest_differences, event_orders, numbers_to, request_orders } from "./references.js";
-import { race_of } from "./sender.js";
+import { race_of } from "../simulation/sender.js";
 
 /** @typedef {import("./app_outcome.js").Run} Run */
-/** @typedef {import("../comparison.js").Difference} Difference */
+/** @typedef {import("netsplit/parts/comparison.js").Difference} Difference */
 /** @typedef {import("./references.js").Test & { calls: number[] }} Test  with the number of each request's calls */
 /**
  * @typedef {object} History  what the sender has noted

@@ -1,14 +1,14 @@
 // The property "as if each request ran once", as one property for each cause, so that `verify` shows
 // an example of each.
-import { late_s } from "../generated_values.js";
-import { accepting_line, accepting_option, is_listed, reference_run, remarks, rules_of } from "../outcomes.js";
+import { late_s } from "netsplit/parts/generated_values.js";
+import { accepting_line, accepting_option, is_listed, reference_run, remarks, rules_of } from "netsplit/parts/outcomes.js";
 import { is_response, run_of } from "./app_outcome.js";
 import { judge, plain_history } from "./causes.js";
 import { client_of, fixes } from "./fixes.js";
 import { makes_choice, numbers_to, order_dependent_places } from "./references.js";
-import { is_success } from "./sender.js";
+import { is_success } from "../simulation/sender.js";
 
-/** @typedef {import("../comparison.js").Difference} Difference */
+/** @typedef {import("netsplit/parts/comparison.js").Difference} Difference */
 /** @typedef {import("./causes.js").Test["requests"]} Requests */
 /** @typedef {{ ignore: string[], mayRepeat?: string[], failures?: string[] }} Accepted */
 /** @typedef {{ store?: string, updateTimes?: string[], assumptions?: string[], has_masks?: boolean, reads_clock?: boolean }} Project */

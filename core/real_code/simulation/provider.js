@@ -1,7 +1,7 @@
 // The provider of webhooks: it creates the test's events in order, and retries each until it is
 // acknowledged. As Stripe, it also answers requests to the API, whose objects are in
 // core/real_code/stripe_model.mjs.
-import { late_s, other_serials_min } from "../generated_values.js";
+import { late_s, other_serials_min } from "netsplit/parts/generated_values.js";
 import { Sender, is_disturbed, number_of, start_s } from "./sender.js";
 
 export const event_distance_us = 5_000_000;

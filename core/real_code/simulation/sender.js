@@ -2,7 +2,7 @@
 //
 // A handler's clock is the time that comes with its request. A sender advances that time with each
 // retry, and so no run reads the simulator's clock, which would prevent a proof.
-import { is_listed } from "../outcomes.js";
+import { is_listed } from "netsplit/parts/outcomes.js";
 import { Service } from "./service.js";
 
 export const start_s = 1_767_225_600;  // usual_start_date_ms in core/run/setup.h
@@ -11,7 +11,7 @@ const retry_delay_s_max = 4 * 3600;
 // A sender gives up only on a request that is rejected this often without a fault. Each of these
 // rejections makes it wait ten times as long, so that a lock of a crashed request can expire.
 const rejections_max = 4;
-// The handler's clock in an ordinary run lies between these two; see ../generated_values.js.
+// The handler's clock in an ordinary run lies between these two; see core/script/parts/generated_values.js.
 const clock_offsets_ms = { early: 1000, other: 1000, late: 2111 + 12 * 3_600_000, ordinary: 10_000 };
 
 // A reference run is a list of integers. This one is a request with the random numbers of a delivery.

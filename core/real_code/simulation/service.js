@@ -1,6 +1,6 @@
 // Records the calls that the process makes to another service as effects. core/real_code/process decides
 // what a call means, and process_node.js whether it meets a server error.
-import { Api } from "../api.js";
+import { Api } from "netsplit/parts/api.js";
 
 // The effect of a call happens before the last of these errors, and not with the others.
 export const server_errors = ["429 Too Many Requests", "500 Internal Server Error", "500 Internal Server Error after the effect"];

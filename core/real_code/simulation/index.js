@@ -1,14 +1,14 @@
 // The module "netsplit/app"; docs/real-code.md is its reference. The loader has already checked the
 // options, and has put all that concerns the project's code into the bundle (core/real_code).
 import { design } from "netsplit/parts";
-import { app_properties } from "./app_properties.js";
+import { app_properties } from "../comparison/app_properties.js";
 import { Postgres } from "./postgres.js";
 import { App } from "./process_node.js";
 import { Provider, event_distance_us } from "./provider.js";
 import { RealRedis } from "./real_redis.js";
-import { Redis } from "./redis.js";
+import { Redis } from "../released/redis.js";
 import { Service } from "./service.js";
-import { SqlDatabase } from "./sql_database.js";
+import { SqlDatabase } from "../released/sql_database.js";
 import { Users } from "./users.js";
 
 const project = JSON.parse(netsplitHost.project);

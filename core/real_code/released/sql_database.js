@@ -1,6 +1,6 @@
 // Only a finding that Netsplit 0.6.0 has saved uses this node. It is the Database part with the
 // statements to which that version lowered Prisma and PostgREST. It adds the
-// expressions of ../expression.js, statements that return their rows, foreign keys and checks.
+// expressions of core/script/parts/expression.js, statements that return their rows, foreign keys and checks.
 //
 //   Select { table, where, orderBy: [[column, sign, has_nulls_first, enum labels]], offset, limit, forUpdate }
 //   Insert { table, rows, onConflict: "ignore" | { columns, set } }
@@ -13,13 +13,13 @@
 // and for each { column, own, other, query } in `embed` the related rows. With `exactlyOne`, any other
 // number of rows fails. A statement that breaks a constraint fails with the constraint's kind and
 // columns, as in "duplicate key: email".
-import { Database, row_lock } from "../database.js";
-import { scalar, truth_of } from "../expression.js";
-import { compare, invalid_statement, matches } from "../query.js";
-import { key_values, unique_keys } from "../schema.js";
-import { with_replaced_words } from "./app_outcome.js";
+import { Database, row_lock } from "netsplit/parts/database.js";
+import { scalar, truth_of } from "netsplit/parts/expression.js";
+import { compare, invalid_statement, matches } from "netsplit/parts/query.js";
+import { key_values, unique_keys } from "netsplit/parts/schema.js";
+import { with_replaced_words } from "../comparison/app_outcome.js";
 
-/** @typedef {import("../database.js").Transaction} Transaction */
+/** @typedef {import("netsplit/parts/database.js").Transaction} Transaction */
 /** @typedef {{ table: string, columns: string[], parent: string, keys: string[], onDelete: string }} ForeignKey */
 /** @typedef {Record<string, any>} Fields */
 

@@ -1,19 +1,19 @@
 // Lists the reference runs that could explain a run of a project, and compares the run with them. An
 // order is the list of values that Sender.submit gets in a reference run.
-import { columns_of, ids_in, quoted, sentence, text_of } from "../comparison.js";
-import { random_words } from "../generated_values.js";
-import { differences_from_run, expected_in, fewest_differences, reference_run } from "../outcomes.js";
+import { columns_of, ids_in, quoted, sentence, text_of } from "netsplit/parts/comparison.js";
+import { random_words } from "netsplit/parts/generated_values.js";
+import { differences_from_run, expected_in, fewest_differences, reference_run } from "netsplit/parts/outcomes.js";
 import { is_response } from "./app_outcome.js";
-import { moving_dates, next_day } from "./provider.js";
-import { delivery_of, number_of } from "./sender.js";
-import { expiry_of_keys } from "./users.js";
+import { moving_dates, next_day } from "../simulation/provider.js";
+import { delivery_of, number_of } from "../simulation/sender.js";
+import { expiry_of_keys } from "../simulation/users.js";
 
 /** @typedef {import("./app_outcome.js").Run} Run */
-/** @typedef {import("../comparison.js").Difference} Difference */
+/** @typedef {import("netsplit/parts/comparison.js").Difference} Difference */
 /**
  * @typedef {object} Test
  * @property {(order: number[]) => number[][]} requests  of the reference run with this order
- * @property {import("../comparison.js").Rules} rules
+ * @property {import("netsplit/parts/comparison.js").Rules} rules
  * @property {number[]} choosers  the requests whose outcome depends on a random choice
  */
 
@@ -119,7 +119,7 @@ const replaced_values = ({ places, former, acknowledged }, order, { requests }) 
   const kept = JSON.stringify(Object.entries(places).filter(([place]) => !place.endsWith("()") && !is_response(place)));
   const gone = former.filter((word) => !kept.includes(word));
   return gone.length === 0 ? [] : acknowledged.flatMap(([own]) => {
-    /** @type {import("../comparison.js").Outcome[]} The delivery's own random values are in only the first. */
+    /** @type {import("netsplit/parts/comparison.js").Outcome[]} The delivery's own random values are in only the first. */
     const [with_own, with_other] = [own, own + 100].map((value) =>
       reference_run("early", requests(order.map((one) => one > 0 && number_of(one) === number_of(own) ? value : one))).places);
     const words = gone.filter((word) => !JSON.stringify(with_other).includes(word));

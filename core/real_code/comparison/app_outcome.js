@@ -1,10 +1,10 @@
 // What a run of a project has left behind, without all that the test file lists under `ignore`.
-import { text_of } from "../comparison.js";
-import { random_words } from "../generated_values.js";
-import { is_listed, without_ignored } from "../outcomes.js";
-import { is_success } from "./sender.js";
+import { text_of } from "netsplit/parts/comparison.js";
+import { random_words } from "netsplit/parts/generated_values.js";
+import { is_listed, without_ignored } from "netsplit/parts/outcomes.js";
+import { is_success } from "../simulation/sender.js";
 
-/** @typedef {import("../comparison.js").Outcome} Outcome */
+/** @typedef {import("netsplit/parts/comparison.js").Outcome} Outcome */
 /**
  * @typedef {object} Run
  * @property {Outcome} places

@@ -1,7 +1,7 @@
 // The node for a real Redis server. Its keys are a hash that core/real_code/servers/redis_server.mjs
 // has given to them, and the node's timers decide when they expire.
-import { Part } from "../part.js";
-import { with_replaced_words } from "./app_outcome.js";
+import { Part } from "netsplit/parts/part.js";
+import { with_replaced_words } from "../comparison/app_outcome.js";
 import { ask, withhold_proof } from "./recorded.js";
 
 /**
