@@ -204,9 +204,9 @@ function for_note(evidence, outcome, note) {
 }
 
 /** @type {(evidence: Evidence, error: Record<string, string | undefined>) => Amendment[]} */
-function for_rejection({ draft, catalog }, { code, message = '', detail = '', constraint }) {
+function for_rejection({ draft, catalog }, { code, message = '', detail = '', table, constraint }) {
   const key = catalog.tables
-    .flatMap((table) => table.foreign_keys)
+    .flatMap((one) => one.foreign_keys)
     .find(({ name }) => name === constraint);
   const parent = catalog.tables.find(({ oid }) => oid === key?.parent);
   if (code === '23503' && key && parent) {
@@ -221,6 +221,14 @@ function for_rejection({ draft, catalog }, { code, message = '', detail = '', co
       }),
     );
     return [amendment(true, [parent.label, row], (next) => add_row(next.rows, parent, row))];
+  }
+  if (code === '23505' && draft.kind === 'endpoint')
+    return [setting(false, ['has_distinct_bodies'], true)];
+  if (code === '23514') {
+    const { columns = [] } = catalog.tables.find(({ name }) => name === table) ?? {};
+    const choices = columns.flatMap((column) => column.choices?.[0] ?? []);
+    const invented = leaves(draft).filter(([path, value]) => value === `${name_in(path)}_1`);
+    return invented.flatMap(([path]) => choices.map((choice) => setting(false, path, choice)));
   }
   const [, type, value] =
     /^invalid input (?:syntax for type|value for enum) (\S+).*?: "(.*)"$/.exec(message) ?? [];
@@ -242,8 +250,17 @@ const function_text = ({ catalog, function_bodies }, sql) =>
 
 /** @type {(evidence: Evidence, outcome: Outcome, query: Outcome['queries'][0]) => Amendment[]} */
 function for_query(evidence, { grown }, { statement, reply }) {
-  const { catalog } = evidence;
-  const words = function_text(evidence, statement.sql).split(/\W+/);
+  const { catalog, draft } = evidence;
+  const code = function_text(evidence, statement.sql);
+  const words = code.split(/\W+/);
+  // A function may read the fields of the items in a JSON argument.
+  const fields = (code.match(/(?<=->> ?')\w+/g) ?? []).map((name) => [
+    name,
+    value_named(catalog, name),
+  ]);
+  const items = leaves(draft).filter(
+    ([, value]) => fields.length > 0 && /_item_1$/.test(`${value}`),
+  );
   /** @type {[import('../servers/catalog.mjs').Table, Record<string, unknown>][]} */
   const rows = catalog.tables
     .filter(({ name, kind }) => kind === 'table' && words.includes(name))
@@ -263,6 +280,7 @@ function for_query(evidence, { grown }, { statement, reply }) {
     );
   return [
     ...(reply.error ? for_rejection(evidence, reply.error) : []),
+    ...items.map(([path]) => setting(true, path, Object.fromEntries(fields))),
     // A handler that adds the row itself has only looked for a duplicate.
     ...rows
       .filter(([{ label }]) => !grown.includes(label))
@@ -319,7 +337,7 @@ function column_guesses(evidence, { notes, queries }) {
 }
 
 /** @type {(evidence: Evidence, outcome: Outcome) => Amendment[]} No observation points to these. */
-function blind_guesses(evidence, { queries }) {
+function blind_guesses(evidence, { queries, calls }) {
   const { draft, catalog } = evidence;
   const { kind, signature, env } = draft;
   const user = { id: String(value_named(catalog, 'userId')), email };
@@ -330,21 +348,8 @@ function blind_guesses(evidence, { queries }) {
   const tables = new Set(
     queries.flatMap(({ statement }) => [...rows_sought(catalog, statement).keys()]),
   );
-  const choices = [...tables].flatMap(({ columns }) =>
-    columns.flatMap((column) => column.choices?.[0] ?? []),
-  );
-  // A function of the database may read the fields of a JSON argument.
-  const keys = queries.flatMap(
-    ({ statement }) => function_text(evidence, statement.sql).match(/(?<=->> ?')\w+/g) ?? [],
-  );
-  const record = Object.fromEntries(keys.map((name) => [name, value_named(catalog, name)]));
-  const values = [
-    ...(keys.length > 0 ? [record] : []),
-    5,
-    future,
-    ...choices,
-    ...[...tables].map((table) => placeholder_id(table, 1)),
-  ];
+
+  const values = [5, future, ...[...tables].map((table) => placeholder_id(table, 1))];
   return [
     ...(kind === 'endpoint'
       ? [
@@ -367,7 +372,7 @@ function blind_guesses(evidence, { queries }) {
         ]
       : []),
     ...[...own, ...leaves(draft, ['env'])].map(([path]) => setting(false, path, undefined)),
-    ...(queries.length > 0 ? invented : []).flatMap(([, old]) =>
+    ...(calls > 0 ? invented : []).flatMap(([, old]) =>
       values.flatMap((value) => replacing(false, draft, old, () => value)),
     ),
   ];

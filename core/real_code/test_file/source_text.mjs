@@ -15,6 +15,7 @@ import { stripe_events } from './guessed_events.mjs';
  * @property {Fields} params
  * @property {Fields} query
  * @property {{ id: string, email: string }} [user]
+ * @property {boolean} [has_distinct_bodies]  two equal requests would violate a unique key
  * @property {Signature} [signature]  of a provider that does not follow Standard Webhooks
  * @property {string[]} types  of Stripe's events
  * @property {Fields} event  more fields of each of those events
@@ -69,10 +70,10 @@ function block(name, [open, close], lines, comment) {
 /** @type {(lines: string[]) => string[]} Joins short lines. */
 const filled = (lines) => lines.join(' ').match(/\S.{0,114},(?= |$)|\S.*?,(?= |$)/g) ?? [];
 
-/** @type {(fields: Fields, names: RegExp) => Fields | undefined} The second of two requests has other ids. */
-export function renumbered(fields, names) {
-  const text = JSON.stringify(fields, (name, value) => {
-    if (!names.test(name) || typeof value === 'object') return value;
+/** @type {(fields: Fields, names: RegExp) => Fields} The second of two requests has other ids. */
+function renumbered(fields, names) {
+  const text = JSON.stringify(fields ?? {}, (name, value) => {
+    if (!names.test(name) || !/^(string|number)$/.test(typeof value)) return value;
     return typeof value === 'number' ? value + 1 : String(value).replace(/1$/, '2');
   });
   return JSON.parse(text);
@@ -103,8 +104,9 @@ function items_of(draft) {
   } else if (Object.keys(env).some((name) => name.includes('CRON')) && headers) {
     values[0].repeats = true;
   } else {
-    values.push(renumbered(values[0], identifying_names) ?? {});
+    values.push(renumbered(values[0], identifying_names));
     if (literal(values[0]) !== literal(values[1])) values[0].repeats = true;
+    if (draft.has_distinct_bodies) values[1].body = renumbered(values[1].body, /(?<!id)$/i);
   }
   return values.map((value, i) => ({ label: `${i + 1}`, value }));
 }
