@@ -7,6 +7,7 @@
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { masked_script } from './process/secrets.js';
 import { design_script } from './project/design_script.mjs';
 import { files_read, InputError } from './project/input.mjs';
 import { find_tools } from './project/tools.mjs';
@@ -43,7 +44,7 @@ async function answer_questions(host) {
     const [, number, program, question] = /^(\d+) (\w+) (.*)$/s.exec(line) ?? [];
     let answer;
     try {
-      answer = failure ?? JSON.stringify(await host.answer(program, JSON.parse(question)));
+      answer = failure ?? masked_script(JSON.stringify(await host.answer(program, JSON.parse(question))), host.secrets);
     } catch (error) {
       failure ??= `!${message_of(error).replace(/\s+/g, ' ')}`;
     }

@@ -1,6 +1,6 @@
 // Measures how far `verify` gets on realistic designs, and what their runs cost, against the goals.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -168,23 +168,48 @@ function claims() {
   time_findings(designs_in('claims', '.js').filter((file) => !without_finding.includes(basename(file))), 5);
 }
 
-// A released baseline cannot run a project, so this row measures only the first program.
+// The baseline runs the same project if NETSPLIT_BASELINE_TOOLS names the folder with its tools.
 function handler() {
-  const [shop, loader] = ['../project/shop', '../../core/real_code'].map((folder) => join(designs, folder));
-  for (const cwd of [shop, loader]) spawnSync('npm', ['ci', '--ignore-scripts'], { cwd });
-  process.env.NETSPLIT_TOOLS = loader;
-  const verify = (/** @type {string} */ name, /** @type {string[]} */ ...words) => {
-    const file = join(work, `${name}.netsplit.ts`);
-    spawnSync(programs[0], ['new', file, '--for', join(shop, 'app/api/webhooks', name, 'route.ts')]);
-    const run = measure(programs[0], ['verify', file, ...words]);
-    print(name, [`${run.elapsed.toFixed(1)} s, ${run.megabytes.toFixed(0)} MB`]);
-    return run;
+  const [example, loader] = ['../../docs/example-project', '../../core/real_code'].map((folder) => join(designs, folder));
+  const project = join(work, 'project');
+  cpSync(example, project, { recursive: true });
+  spawnSync('npm', ['ci', '--ignore-scripts'], { cwd: loader });
+  spawnSync('npm', ['install', '--ignore-scripts'], { cwd: project });
+  const [route, schema, file] = ['app/api/stripe/route.ts', 'prisma/schema.prisma', 'hook.netsplit.ts'].map((name) => join(project, name));
+  const tools = [loader, process.env.NETSPLIT_BASELINE_TOOLS ?? ''].slice(0, programs.length).filter(Boolean);
+  /** @type {(label: string, words: string[]) => Measurement} */
+  const verify = (label, words) => {
+    const runs = tools.map((folder, i) => {
+      process.env.NETSPLIT_TOOLS = folder;
+      return measure(programs[i], ['verify', file, ...words]);
+    });
+    print(label, runs.map(({ elapsed, report }) => `${elapsed.toFixed(1)} s, ${report?.outcome}`));
+    return runs[0];
   };
-  const bug = verify('stripe', '--property', 'handles_concurrency');
-  print_goal('the finding within 3 s', bug.report?.verdict === 'not_as_expected' && bug.elapsed <= 3);
-  const fix = verify('fixed', '--time', '18s');
-  print_goal('a proof for one fault within 20 s and 500 MB',
-    fix.report?.properties.every((/** @type {any} */ one) => one.status === 'holds') && fix.elapsed <= 20 && fix.megabytes <= 500);
+  /** @type {(path: string, change: (text: string) => string, label: string) => number} */
+  const seconds_with = (path, change, label) => {
+    const text = readFileSync(path, 'utf8');
+    writeFileSync(path, change(text));
+    const { elapsed, report } = verify(label, ['--runs', '200']);
+    writeFileSync(path, text);
+    return report?.verdict === 'as_expected' ? elapsed : Infinity;
+  };
+  spawnSync(programs[0], ['new', file, '--for', route], { env: { ...process.env, NETSPLIT_TOOLS: loader } });
+  const bug = verify("the guide's bug", ['--property', 'handles_concurrency']);
+  print_goal('the finding within 5 s', bug.report?.verdict === 'not_as_expected' && bug.elapsed <= 5);
+
+  const diff = readFileSync(join(example, '../own-code.md'), 'utf8').split('```diff')[1].split('```')[0].split('\n');
+  const [buggy, fixed] = ['-', '+'].map((sign) => diff.filter((line) => line[0] === sign).map((line) => line.slice(1)).join('\n'));
+  writeFileSync(route, readFileSync(route, 'utf8').replace(buggy, () => fixed));
+  const fix = verify("the guide's fix", []);
+  print_goal('a proof for one fault within 9 s', fix.report?.outcome === 'proved' && fix.elapsed <= 9);
+
+  const rows = (/** @type {number} */ count) => seconds_with(file, (text) => text.replace('[{ id: "user_1" }]',
+    `Array.from({ length: ${count} }, (unused, i) => ({ id: "user_" + (i + 1) }))`), `200 runs, ${count} rows`);
+  const tables = (/** @type {number} */ count) => seconds_with(schema, (text) => text + Array.from({ length: count - 2 },
+    (unused, i) => `\nmodel Extra${i} {\n  id Int @id @default(autoincrement())\n}`).join(''), `200 runs, ${count} tables`);
+  print_goal('1,000 rows cost at most 3 times as much as 10', rows(1000) <= 3 * rows(10));
+  print_goal('200 tables cost at most 3 times as much as 10', tables(200) <= 3 * tables(10));
 }
 
 // Two versions of the fuzzer may make runs of different lengths, so the table also shows the steps.

@@ -1,5 +1,6 @@
 // Checks new sources: C++ by clang-tidy, JavaScript by ESLint and, but for tests, by TypeScript, which reads the types in
-// its comments; shell scripts by ShellCheck; Python by Pyflakes. New is what baseline.txt does not name.
+// its comments; shell scripts by ShellCheck; Python by Pyflakes; and the layout of core/real_code by Prettier.
+// New is what baseline.txt does not name.
 //
 //   node tests/lint/lint.mjs [FILE...]     checks these files instead, new or not
 //
@@ -8,7 +9,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, normalize } from 'node:path';
 import { clang_tidy } from './clang_tidy.mjs';
-import { eslint, pyflakes, shellcheck, typescript } from './scripts.mjs';
+import { eslint, prettier, pyflakes, shellcheck, typescript } from './scripts.mjs';
 
 const baseline = 'tests/lint/baseline.txt';
 
@@ -60,6 +61,7 @@ let found = findings.length;
 for (const [name, check, subject] of [
   ['ESLint', eslint, files.filter(is_script)],
   ['TypeScript', typescript, files.filter((file) => is_script(file) && !is_test(file))],
+  ['Prettier', prettier, files.filter((file) => is_script(file) && file.startsWith('core/real_code/'))],
   ['ShellCheck', shellcheck, files.filter(is_shell)],
   ['Pyflakes', pyflakes, files.filter(is_python)],
   ['clang-tidy', clang_tidy, files.filter((file) => is_cpp(file) && !must_not_compile(file))],

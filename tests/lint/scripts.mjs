@@ -2,8 +2,10 @@
 
 import { ESLint } from 'eslint';
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import * as formatter from 'prettier';
 import ts from 'typescript';
 
 const here = (name) => fileURLToPath(new URL(name, import.meta.url));
@@ -12,6 +14,14 @@ export async function eslint(files) {
   const results = await new ESLint({ overrideConfigFile: here('eslint.config.mjs') }).lintFiles(files);
   return results.flatMap(({ filePath, messages }) => messages.map(({ line, column, message, ruleId }) =>
     `${relative('', filePath)}:${line}:${column}: ${message} [${ruleId ?? 'syntax'}]`));
+}
+
+export async function prettier(files) {
+  const findings = await Promise.all(files.map(async (filepath) => {
+    const is_formatted = await formatter.check(readFileSync(filepath, 'utf8'), { ...await formatter.resolveConfig(filepath), filepath });
+    return is_formatted ? [] : [`${filepath}:1: the file is not formatted; run ./dev format`];
+  }));
+  return findings.flat();
 }
 
 export function shellcheck(files) {

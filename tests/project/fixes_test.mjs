@@ -1,4 +1,5 @@
 // Each fix that a report recommends: a handler that gets this advice, and the handler that follows it.
+// With NETSPLIT_LONG=1, each right handler meets every single fault.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
@@ -9,20 +10,27 @@ const { fixes } = await import(`data:text/javascript,${encodeURIComponent(source
 
 const imports = {
   prisma: 'import { prisma as db } from "@/lib/prisma"; const where = { id: "user_1" };',
+  sql: `import pg from "pg"; const db = new pg.Pool();
+    async function transaction(run) {
+      const tx = await db.connect();
+      try { await tx.query("BEGIN"); await run(tx); await tx.query("COMMIT"); tx.release(); } catch (error) { tx.release(true); throw error; }
+    }`,
   supabase: 'import { createClient } from "@supabase/supabase-js"; const db = createClient("https://test.supabase.co", "key");',
   redis: 'import Redis from "ioredis"; const redis = new Redis();',
   replacement: 'import { crm } from "crm";',
 };
 const fixtures = {
-  supabase: `rows: { accounts: [{ id: "a" }] }, procedures: {
-    async credit({ id }, db) {
-      if (await db.insert("handled", { id }, { onConflict: "ignore" })) await db.update("accounts", "a", { credits: { add: 5 } });
-    } },`,
+  sql: 'schema: "supabase/migrations", rows: { accounts: [{ id: "a" }] },',
+  supabase: 'rows: { accounts: [{ id: "a" }] },',
   redis: 'redis: { plan: "trialing" },',
   stripe: 'responses: { "POST /v1/transfers": {} },',
   fetch: 'responses: { "POST https://courier.example/parcels": {} },',
   replacement: 'replace: { crm: { crm: stub() } },',
 };
+write('supabase/migrations/9_credit.sql', `create function credit(id text) returns void language plpgsql as $$ begin
+  insert into handled values (credit.id) on conflict do nothing;
+  if found then update accounts set credits = credits + 5; end if;
+end $$;`);
 const two_purchases = 'events: ["checkout.session.completed", { type: "checkout.session.completed", object: { id: "cs_2" } }],';
 const two_changes = 'events: [{ type: "customer.subscription.updated", object: { status: "past_due" } }, "customer.subscription.deleted"],';
 
@@ -33,6 +41,11 @@ const locked_retrieval = `await db.$transaction(async (tx) => {
   await tx.user.update({ where, data: { updatedAt: new Date() } });
   await tx.user.update({ where, data: { status: (await stripe.subscriptions.retrieve(object.id)).status } });
 });`;
+const sql_claim = (db) => `(await ${db}.query("INSERT INTO handled VALUES ($1) ON CONFLICT DO NOTHING", [event.id])).rowCount`;
+const sql_credit = (db) => `await ${db}.query("UPDATE accounts SET credits = credits + 5");`;
+const sql_claimed_credit = `await transaction(async (tx) => { if (${sql_claim('tx')}) ${sql_credit('tx')} });`;
+const sql_sum = (lock) => sql_claimed_credit.replace('credits + 5"', () => `$1", [(await tx.query("SELECT * FROM accounts ${lock}")).rows[0].credits + 5]`);
+const sql_status = (db) => `await ${db}.query("UPDATE accounts SET plan = $1", [(await stripe.subscriptions.retrieve(object.id)).status]);`;
 const account = 'db.from("accounts")';
 const read_account = `const { data: row } = await ${account}.select().single().throwOnError();`;
 const claim_row = 'const { data } = await db.from("handled").upsert({ id: event.id }, { ignoreDuplicates: true }).select().throwOnError();';
@@ -54,6 +67,14 @@ const cases = [
     right: 'await db.user.update({ where, data: { plan: "PRO" } });' },
   { fix: 'prisma.replaced', wrong: 'if (!(await db.user.findFirst()).status) await db.user.update({ where, data: { status: crypto.randomUUID() } });',
     right: 'await db.user.updateMany({ where: { ...where, status: null }, data: { status: crypto.randomUUID() } });' },
+
+  { fix: 'sql.handlesDuplicates', wrong: sql_credit('db'), right: sql_claimed_credit },
+  { fix: 'sql.other', wrong: `if (${sql_claim('db')}) ${sql_credit('db')}`, right: sql_claimed_credit },
+  { fix: 'sql.handlesConcurrency', options: two_purchases, wrong: sql_sum(''), right: sql_sum('FOR UPDATE') },
+  { fix: 'sql.handlesReordering', options: two_changes, wrong: sql_status('db'),
+    right: `await transaction(async (tx) => { await tx.query("SELECT FROM accounts FOR UPDATE"); ${sql_status('tx')} });` },
+  { fix: 'sql.replaced', wrong: 'await db.query("UPDATE accounts SET api_key = gen_random_uuid()");',
+    right: 'await db.query("UPDATE accounts SET api_key = gen_random_uuid() WHERE api_key IS NULL");' },
 
   { fix: 'supabase.handlesDuplicates', wrong: add_credits, right: rpc },
   { fix: 'supabase.other', wrong: `${claim_row} if (data.length > 0) { ${add_credits} }`, right: rpc },
@@ -105,7 +126,7 @@ for (const { fix, wrong, right, top = '', options = '', right_options = '' } of 
   test(`the fix ${fix} is recommended, and passes`, () => {
     const report = verify(1, wrong, '', '--runs', '100');
     assert.ok(report.includes(`Fix: ${text_of(fix)}\n`), report);
-    verify(0, right, right_options, ...options.startsWith('events') ? ['--finish'] : ['--runs', '100']);
+    verify(0, right, right_options, ...process.env.NETSPLIT_LONG ? ['--finish'] : ['--runs', options.startsWith('events') ? '300' : '100']);
   });
 }
 

@@ -43,18 +43,18 @@ test('the guide leads from the bug to its fix, and the fix needs its transaction
   follow(find, '--runs', '60', '--markdown', 'report.md', '--junit', 'report.xml');
   for (const report of ['report.md', 'report.xml']) assert.match(read(report), /User\.credits is 10, but would be 5[^]*route\.ts:9/);
   assert.match(read('report.md'), /Fix: Let the database decide/);
-  assert.match(read('report.md'), /null → \{ sessionId/, 'the schema has no column id');
+  assert.match(read('report.md'), /null → \{ sessionId/);
   const retry = netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '60', '--property', 'recovers_on_retry']);
   assert.match(retry, /retry\)/);
   assert.doesNotMatch(retry, /duplicate\)/, 'the race is not blamed on a fault');
-  write(route, fixed.replace('db.$transaction(', '((run) => run(db))('));
+  write(route, fixed.replace('db.$transaction(', '(async ([first, second]) => (await first, second))('));
   assert.match(netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100']), /User\.credits is 0, but would be 5/);
   write(route, fixed);
   follow(prove, '--runs', '1500');
 });
 
 test('a fix that reads the credits and writes the sum fails, because new has written a second purchase', () => {
-  write(route, fixed.replace('{ increment: 5 }', '(await tx.user.findUnique({ where: { id: userId } })).credits + 5'));
+  write(route, fixed.replace('{ increment: 5 }', '(await db.user.findUnique({ where: { id: userId } })).credits + 5'));
   assert.match(netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100']), /^Broken: handles_concurrency is violated[^]*User\.credits is 5, but would be 10/);
   write('one.netsplit.ts', read('hook.netsplit.ts').replace('{ type:', '// { type:'));
   assert.match(netsplit(0, ['verify', 'one.netsplit.ts', '--runs', '100']), /only the requests in the test file/);

@@ -30,6 +30,23 @@ test('new --for writes a test that finds the bugs, leaks nothing, and keeps a re
   netsplit(0, ['run', 'test.json']);
 });
 
+test('a finding and a regression test of 0.6.0 still open', () => {
+  const replay = netsplit(0, ['run', here('../released/project_finding.json')]);
+  assert.match(replay, /violation reproduced[^]*User\.credits is 10/);
+  assert.doesNotMatch(replay, /differs from the counterexample/);
+  const file = write_handler('await prisma.user.update({ where: { id: "user_1" }, data: { credits: { increment: 5 } } });');
+  write('old.json', JSON.stringify({
+    netsplit: 2, protocol: 'script', code: { file }, network: { latency: '50ms' }, seed: 1, until: '300ms',
+    nodes: [{ name: 'stripe', role: 'stripe' }, { name: 'app', role: 'app' }, { name: 'db', role: 'sql_database' }],
+    script: [
+      { at: '100ms', request: 'submit', node: 'stripe', arguments: { value: 1 } },
+      { at: '200ms', after_step: 7, deliver: { from: 'app', to: 'db', label: 'Update' }, immediate: true },
+    ],
+    expect: { handles_duplicates: 'holds' }, regression: { property: 'handles_duplicates', uses_own_date: true },
+  }));
+  assert.match(netsplit(1, ['run', 'old.json']), /User\.credits is 10, but would be 5/);
+});
+
 test('no output replaces a file of the project', () => {
   const file = write_handler('await prisma.user.deleteMany();');
   for (const input of ['route.ts', 'lib/prisma.ts', 'prisma/schema.prisma', 'package.json', 'tsconfig.json']) {

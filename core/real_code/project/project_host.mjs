@@ -26,6 +26,8 @@ const answer_s_max = 60;
 
 export class ProjectHost {
   contents = new Contents();
+  /** @type {string[]} These must be masked in every answer. */
+  secrets = [];
   /** @type {PostgresSteps | undefined} */
   #postgres;
   /** @type {Awaited<ReturnType<typeof start_redis>> | undefined} */
@@ -56,7 +58,7 @@ export class ProjectHost {
     await insert_rows(server.admin, catalog, rows, { prisma_schema: project.prisma_schema, users });
     this.#postgres = new PostgresSteps(server, catalog, this.contents);
     const version = (await server.admin.query('SHOW server_version')).rows[0].server_version;
-    return { catalog, assumptions, version, initial: await this.#postgres.start() };
+    return { catalog, files, assumptions, version, initial: await this.#postgres.start() };
   }
 
   /** @type {(entries: Record<string, string>) => Promise<string>} Returns the initial state. */

@@ -115,6 +115,8 @@ export async function open_project(tools, file, design) {
   });
 
   await host.process.started;
+  // A row that a migration inserts may appear in a finding.
+  host.secrets = secrets_in((postgres?.files ?? []).map(read_source).join('\n'), {});
 
   const order = event_order(options.events ?? [], stripe.events, /\bcreated\b/.test(own_code));
   const has_stripe = is_from_stripe || clients.has('stripe') || own_code.includes('api.stripe.com');

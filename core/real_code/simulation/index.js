@@ -42,7 +42,7 @@ const test_of = (options, name, role, causes, distance_us) => {
   return design({
     [name]: sender,
     app,
-    ...postgres && { db: named(Postgres.with({ initial: postgres }), "PostgreSQL") },
+    ...postgres && { db: named(Postgres.with({ initial: postgres }), "SqlDatabase") },
     ...real_redis && { redis: named(RealRedis.with({ initial: real_redis }), "Redis") },
     // A finding that 0.6.0 has saved has these two instead.
     ...database && { db: SqlDatabase.with({ ...database, ...isolation && { isolation } }) },

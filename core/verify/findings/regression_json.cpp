@@ -57,6 +57,21 @@ FaultAddress read_fault_address(const JsonCursor& at, const Setup& saved) {
   return address;
 }
 
+// In 0.6.0, the nodes for a project's PostgreSQL and Redis had a message for each kind of command.
+Json with_present_messages(Json test) {
+  if (!test.contains("code") || !test.contains("script") ||
+      compact_json(test["code"]).find("//# answers: ") == std::string::npos)
+    return test;
+  for (Json& entry : test["script"]) {
+    for (Json& message : entry) {
+      if (!message.contains("label") || !message.contains("to")) continue;
+      if (message["to"] == "db" && message["label"] != "Close") message["label"] = "Query";
+      if (message["to"] == "redis") message["label"] = "Execute";
+    }
+  }
+  return test;
+}
+
 }  // namespace
 
 Json regression_json(const RegressionTest& test) {
@@ -79,7 +94,7 @@ Json regression_json(const RegressionTest& test) {
 }
 
 Result<RegressionTest> regression_of_json(const Json& json, std::string_view where) {
-  Result<Scenario> saved = scenario_of_json(json, where);
+  Result<Scenario> saved = scenario_of_json(with_present_messages(json), where);
   if (!saved) return saved.failure();
   RegressionTest test;
   test.saved = std::move(saved).value();
