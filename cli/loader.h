@@ -1,5 +1,5 @@
-// Starts the loader in core/real_code, a Node.js program that turns TypeScript and whole projects into
-// one script (core/run/script_bundle.h). The command line contains the loader's files.
+// Starts the loader in core/real_code, a Node.js program that turns TypeScript and whole projects
+// into one script (core/run/script_bundle.h). The command line contains the loader's files.
 #pragma once
 
 #include <functional>

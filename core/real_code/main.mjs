@@ -27,13 +27,15 @@ async function load(file, settings) {
 /** @type {(request: Record<'command' | 'file' | 'route' | 'settings' | 'page', string>) => ReturnType<typeof load>} */
 async function run({ command, file, route, settings, page }) {
   if (command === 'load') return load(file, settings);
-  if (command === 'serve') return { script: await (await import('./serve_finding.mjs')).start_server(file, page) };
+  if (command === 'serve')
+    return { script: await (await import('./serve_finding.mjs')).start_server(file, page) };
   const { new_test_file } = await import('./test_file/new_test.mjs');
   return { script: await new_test_file(find_tools(file, settings, 'all'), file, route) };
 }
 
 /** @type {(error: unknown) => string} */
-const message_of = (error) => (error instanceof InputError ? error.message : `the loader failed: ${error}`);
+const message_of = (error) =>
+  error instanceof InputError ? error.message : `the loader failed: ${error}`;
 
 /** @param {ProjectHost} host  An answer is JSON, or "!" and the reason why there is none. */
 async function answer_questions(host) {
@@ -44,7 +46,12 @@ async function answer_questions(host) {
     const [, number, program, question] = /^(\d+) (\w+) (.*)$/s.exec(line) ?? [];
     let answer;
     try {
-      answer = failure ?? masked_script(JSON.stringify(await host.answer(program, JSON.parse(question))), host.secrets);
+      answer =
+        failure ??
+        masked_script(
+          JSON.stringify(await host.answer(program, JSON.parse(question))),
+          host.secrets,
+        );
     } catch (error) {
       failure ??= `!${message_of(error).replace(/\s+/g, ' ')}`;
     }
@@ -61,7 +68,10 @@ try {
   writeFileSync(beside('output'), result.script);
   host = result.host;
 } catch (error) {
-  writeFileSync(beside('error'), error instanceof InputError ? error.message : `${request.file}: ${message_of(error)}`);
+  writeFileSync(
+    beside('error'),
+    error instanceof InputError ? error.message : `${request.file}: ${message_of(error)}`,
+  );
 }
 writeFileSync(beside('inputs'), [...files_read].join('\n'));
 if (host && request.connects) await answer_questions(host);

@@ -36,10 +36,11 @@ struct BundlePlace {
 // An offset outside the bundle counts as its nearer end.
 BundlePlace place_in_bundle(std::string_view bundle, std::int64_t offset);
 
-// The command line's loader (core/real_code) appends a project to its test file: a line "//# sources:",
-// the project's own files, which are only quoted, a line "//# project: JSON" for "netsplit/app",
-// and a line "//# answers: " for core/script/interpreter/project_answers.h. A finding that 0.6.0
-// has saved ends with a line "//# process: STRING" instead, for process.h in the same folder.
+// The command line's loader (core/real_code) appends a project to its test file: a line "//#
+// sources:", the project's own files, which are only quoted, a line "//# project: JSON" for
+// "netsplit/app", and a line "//# answers: " for core/script/interpreter/project_answers.h. A
+// finding that 0.6.0 has saved ends with a line "//# process: STRING" instead, for process.h in the
+// same folder.
 bool has_project(std::string_view bundle);
 bool has_project(const Code& code);
 // The bundle without its project.

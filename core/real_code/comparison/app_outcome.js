@@ -1,8 +1,8 @@
 // What a run of a project has left behind, without all that the test file lists under `ignore`.
-import { text_of } from "netsplit/parts/comparison.js";
-import { random_words } from "netsplit/parts/generated_values.js";
-import { is_listed, without_ignored } from "netsplit/parts/outcomes.js";
-import { is_success } from "../simulation/sender.js";
+import { text_of } from 'netsplit/parts/comparison.js';
+import { random_words } from 'netsplit/parts/generated_values.js';
+import { is_listed, without_ignored } from 'netsplit/parts/outcomes.js';
+import { is_success } from '../simulation/sender.js';
 
 /** @typedef {import("netsplit/parts/comparison.js").Outcome} Outcome */
 /**
@@ -26,36 +26,58 @@ export const with_replaced_words = (former, old, value) => {
 
 /** @type {(ignore: string[], key: string) => boolean} */
 const is_ignored_key = (ignore, key) =>
-  ignore.some((name) => name.endsWith("*") ? `redis.${key}`.startsWith(name.slice(0, -1)) : name === `redis.${key}`);
+  ignore.some((name) =>
+    name.endsWith('*') ? `redis.${key}`.startsWith(name.slice(0, -1)) : name === `redis.${key}`,
+  );
 
 /** @type {(world: World, sender: any, ignore: string[]) => Run} */
 export const run_of = ({ parts }, sender, ignore) => {
   const { db, redis, stripe, services, users } = /** @type {Record<string, any>} */ ({ ...parts });
   /** @type {Outcome} */
   const places = db?.records() ?? {};
-  if (redis) places.redis = redis.records().filter((/** @type {any} */ { id }) => !is_ignored_key(ignore, id));
-  const effects = [...stripe?.effects ?? [], ...services?.effects ?? []].filter(({ action }) => !is_listed(ignore, `${action}()`));
+  if (redis)
+    places.redis = redis
+      .records()
+      .filter((/** @type {any} */ { id }) => !is_ignored_key(ignore, id));
+  const effects = [...(stripe?.effects ?? []), ...(services?.effects ?? [])].filter(
+    ({ action }) => !is_listed(ignore, `${action}()`),
+  );
   for (const [position, { action, id, _notes }] of effects.entries()) {
-    if (_notes?.sets === undefined) (places[`${action}()`] ??= []).push({ call: id, "#": { ..._notes, position } });
+    if (_notes?.sets === undefined)
+      (places[`${action}()`] ??= []).push({ call: id, '#': { ..._notes, position } });
     else {
       // An update of a Stripe object sets the fields that it names, so only their last values matter.
-      const objects = places.stripe ??= [];
-      if (!objects.some((one) => one.id === _notes.sets)) objects.push({ id: _notes.sets, "#": {} });
-      Object.assign(/** @type {object} */ (objects.find((one) => one.id === _notes.sets)), JSON.parse(id));
+      const objects = (places.stripe ??= []);
+      if (!objects.some((one) => one.id === _notes.sets))
+        objects.push({ id: _notes.sets, '#': {} });
+      Object.assign(
+        /** @type {object} */ (objects.find((one) => one.id === _notes.sets)),
+        JSON.parse(id),
+      );
     }
   }
   /** @type {[string, any][]} */
   const responses = Object.entries(users?.responses ?? {});
   // An unsuccessful request may have taken effect or not, so only a reference run records it.
-  for (const [number, response] of responses.filter(([, one]) => is_success(one) || netsplitHost.referenceRun)) {
-    const fields = Object.entries({ status: response.status, body: response.body }).filter(([name]) => !ignore.includes(name));
-    places[`request ${number}`] = [is_success(response) ? { succeeded: true, ...Object.fromEntries(fields) } : { succeeded: false }];
+  for (const [number, response] of responses.filter(
+    ([, one]) => is_success(one) || netsplitHost.referenceRun,
+  )) {
+    const fields = Object.entries({ status: response.status, body: response.body }).filter(
+      ([name]) => !ignore.includes(name),
+    );
+    places[`request ${number}`] = [
+      is_success(response)
+        ? { succeeded: true, ...Object.fromEntries(fields) }
+        : { succeeded: false },
+    ];
   }
   return {
     places: without_ignored(places, ignore),
     deliveries: sender._deliveries,
-    successes: responses.filter(([, response]) => is_success(response)).map(([number]) => Number(number)),
+    successes: responses
+      .filter(([, response]) => is_success(response))
+      .map(([number]) => Number(number)),
     acknowledged: sender._acknowledged,
-    former: [...db?.disk._former ?? [], ...redis?._former ?? []],
+    former: [...(db?.disk._former ?? []), ...(redis?._former ?? [])],
   };
 };

@@ -1,12 +1,19 @@
 // The property "as if each request ran once", as one property for each cause, so that `verify` shows
 // an example of each.
-import { late_s } from "netsplit/parts/generated_values.js";
-import { accepting_line, accepting_option, is_listed, reference_run, remarks, rules_of } from "netsplit/parts/outcomes.js";
-import { is_response, run_of } from "./app_outcome.js";
-import { judge, plain_history } from "./causes.js";
-import { client_of, fixes } from "./fixes.js";
-import { makes_choice, numbers_to, order_dependent_places } from "./references.js";
-import { is_success } from "../simulation/sender.js";
+import { late_s } from 'netsplit/parts/generated_values.js';
+import {
+  accepting_line,
+  accepting_option,
+  is_listed,
+  reference_run,
+  remarks,
+  rules_of,
+} from 'netsplit/parts/outcomes.js';
+import { is_response, run_of } from './app_outcome.js';
+import { judge, plain_history } from './causes.js';
+import { client_of, fixes } from './fixes.js';
+import { makes_choice, numbers_to, order_dependent_places } from './references.js';
+import { is_success } from '../simulation/sender.js';
 
 /** @typedef {import("netsplit/parts/comparison.js").Difference} Difference */
 /** @typedef {import("./causes.js").Test["requests"]} Requests */
@@ -18,45 +25,83 @@ import { is_success } from "../simulation/sender.js";
 /** @type {(targets: { label: string }[], has_users: boolean, requests: Requests, ignore: string[], project: Project) => object} */
 const check_reference = (targets, has_users, requests, ignore, { has_masks, reads_clock }) => {
   /** @type {(order: number[]) => { number: number, status: number, body: string, failed?: boolean, _draws?: boolean, _report?: any }[]} */
-  const responses_to = (order) => reference_run("early", requests(order)).responses;
+  const responses_to = (order) => reference_run('early', requests(order)).responses;
   // A user's request may rightly fail after another one, as for the last item, or need another one first.
-  const responses = responses_to(numbers_to(targets.length))
-    .map((response) => has_users && !is_success(response) ? responses_to([response.number])[0] : response);
+  const responses = responses_to(numbers_to(targets.length)).map((response) =>
+    has_users && !is_success(response) ? responses_to([response.number])[0] : response,
+  );
   const counts = (/** @type {string} */ table) => !is_listed(ignore, table);
-  const reports = responses.map(({ number, status, body, failed, _report: { error, written = [], misses = [], rejections = [], effects, place } = {} }) => ({
-    place, rejection: rejections[0],
-    name: targets[number - 1].label.replace(/^(event \d+), (.*)|^(.*), (request \d+)$/, "$1$4 ($2$3)"), status, body, failed, error,
-    has_effect: effects || written.some(counts),
-    miss: misses.find((/** @type {{ table: string }} */ { table }) => counts(table))?.text,
-  }));
-  const advice = (/** @type {string} */ miss) => `${miss} found no row; add one to rows, or change the ${has_users ? "request" : "event"}`;
+  const reports = responses.map(
+    ({
+      number,
+      status,
+      body,
+      failed,
+      _report: { error, written = [], misses = [], rejections = [], effects, place } = {},
+    }) => ({
+      place,
+      rejection: rejections[0],
+      name: targets[number - 1].label.replace(
+        /^(event \d+), (.*)|^(.*), (request \d+)$/,
+        '$1$4 ($2$3)',
+      ),
+      status,
+      body,
+      failed,
+      error,
+      has_effect: effects || written.some(counts),
+      miss: misses.find((/** @type {{ table: string }} */ { table }) => counts(table))?.text,
+    }),
+  );
+  const advice = (/** @type {string} */ miss) =>
+    `${miss} found no row; add one to rows, or change the ${has_users ? 'request' : 'event'}`;
   for (const { name, status, body, failed, error = body, miss } of reports) {
     if (is_success({ status, body, failed }) && (has_users || status < 300)) continue;
-    netsplitHost.refuse(`even without faults, ${name} gets ${status ? `the status ${status}` : "no response"}` +
-      (error ? `: ${error}` : "") + (miss ? `${error ? ";" : ":"} ${advice(miss)}` : "") +
-      (has_masks && status >= 400 && status <= 403 ? "; the handler gets masks instead of secrets, so compute what depends on a secret" : ""));
+    netsplitHost.refuse(
+      `even without faults, ${name} gets ${status ? `the status ${status}` : 'no response'}` +
+        (error ? `: ${error}` : '') +
+        (miss ? `${error ? ';' : ':'} ${advice(miss)}` : '') +
+        (has_masks && status >= 400 && status <= 403
+          ? '; the handler gets masks instead of secrets, so compute what depends on a secret'
+          : ''),
+    );
   }
   if (!reports.some((one) => one.has_effect)) {
     const { rejection, miss, error, place } =
-      reports.find((one) => one.rejection) ?? reports.find((one) => one.miss) ?? reports.find((one) => one.error) ?? reports[0];
-    let reason = `${place ? `, and responds at ${place}` : ""}; give the ${has_users ? "requests" : "events"} the fields that it expects`;
-    if (reads_clock) reason += ', or if it depends on the time of day, set startTime: "2026-01-01T12:00:00Z"';
+      reports.find((one) => one.rejection) ??
+      reports.find((one) => one.miss) ??
+      reports.find((one) => one.error) ??
+      reports[0];
+    let reason = `${place ? `, and responds at ${place}` : ''}; give the ${has_users ? 'requests' : 'events'} the fields that it expects`;
+    if (reads_clock)
+      reason += ', or if it depends on the time of day, set startTime: "2026-01-01T12:00:00Z"';
     if (error) reason = `, and logs: ${error}`;
     if (rejection || miss) reason = `, because ${rejection ?? advice(miss)}`;
     netsplitHost.refuse(`the handler changes nothing${reason}`);
   }
   // An update that does nothing for any of the events is not tested either.
-  const updates = responses.flatMap(({ _report }) => _report.updates).filter(({ table }) => counts(table));
-  const idle_updates = updates.filter(({ offset }) => updates.every((other) => other.offset !== offset || other.why));
-  const idle_events = reports.filter(({ has_effect, miss, error }) => !has_effect && (miss || error) && !idle_updates.some(({ text }) => text === miss));
+  const updates = responses
+    .flatMap(({ _report }) => _report.updates)
+    .filter(({ table }) => counts(table));
+  const idle_updates = updates.filter(({ offset }) =>
+    updates.every((other) => other.offset !== offset || other.why),
+  );
+  const idle_events = reports.filter(
+    ({ has_effect, miss, error }) =>
+      !has_effect && (miss || error) && !idle_updates.some(({ text }) => text === miss),
+  );
   const idle = [
-    ...idle_events.map(({ name, miss, error }) => `${name}: ${miss ? `${miss} found no row` : error}`),
+    ...idle_events.map(
+      ({ name, miss, error }) => `${name}: ${miss ? `${miss} found no row` : error}`,
+    ),
     ...idle_updates.map(({ text, why }) => `${text} ${why}`),
   ];
   return {
     notes: [
       ...idle.map((text) => [remarks.no_effect, text]),
-      ...responses.flatMap(({ _report }) => _report.assumptions).map((text) => [remarks.assumption, text]),
+      ...responses
+        .flatMap(({ _report }) => _report.assumptions)
+        .map((text) => [remarks.assumption, text]),
     ],
     draws: responses.some(({ _draws }) => _draws),
     calls: responses.map(({ _report }) => _report.calls ?? 0),
@@ -66,17 +111,22 @@ const check_reference = (targets, has_users, requests, ignore, { has_masks, read
 
 // A text of a response that no response has without faults, such as "error": in { "error": "Try again." }.
 /** @type {(bodies: string[], usual: string[]) => string | undefined} */
-const failure_text = (bodies, usual) => bodies.flatMap((body) => [...body.match(/"\w+":/g) ?? [], body])
-  .find((text) => text !== "" && usual.every((body) => !body.includes(text)));
+const failure_text = (bodies, usual) =>
+  bodies
+    .flatMap((body) => [...(body.match(/"\w+":/g) ?? []), body])
+    .find((text) => text !== '' && usual.every((body) => !body.includes(text)));
 
 /** @type {(difference: Difference, cause: string) => [option: string, name: string]} */
 const option_for = (difference, cause) => {
   const { place, column, record } = difference;
   // The part of a key from its first number onwards is usually an id or a time.
-  if (place === "redis") return ["ignore", `redis.${record.id.replace(/[a-z\d]*\d[^]*/i, "*")}`];
-  if (is_response(place)) return ["ignore", column === "body" || column === "status" ? column : place];
+  if (place === 'redis') return ['ignore', `redis.${record.id.replace(/[a-z\d]*\d[^]*/i, '*')}`];
+  if (is_response(place))
+    return ['ignore', column === 'body' || column === 'status' ? column : place];
   // A request that fails for good may be left out of the reference run, and so may all its calls.
-  return cause === "failsCleanly" && place.endsWith("()") ? ["ignore", place] : accepting_option(difference);
+  return cause === 'failsCleanly' && place.endsWith('()')
+    ? ['ignore', place]
+    : accepting_option(difference);
 };
 
 /**
@@ -87,22 +137,35 @@ const option_for = (difference, cause) => {
  * @returns {Record<string, (world: World) => any>}
  */
 export const app_properties = (name, causes, accepted, project) => {
-  const { store = "prisma", updateTimes = [], assumptions = [] } = project;
-  const has_users = name === "users";
+  const { store = 'prisma', updateTimes = [], assumptions = [] } = project;
+  const has_users = name === 'users';
   /** @type {(cause: string) => string} Only requests that repeat have all causes. */
-  const listed = (cause) => causes.includes(cause) ? cause : "failsCleanly";
+  const listed = (cause) => (causes.includes(cause) ? cause : 'failsCleanly');
 
   /** @type {(difference: Difference, cause: string, sender: any, usual_bodies: string[], retrieves: boolean) => object} */
   const advice_for = (difference, cause, sender, usual_bodies, retrieves) => {
-    if (sender.options.process === "shared") return { _fix: fixes.process.other, _accept: 'process: "fresh"' };
-    const bodies = Object.values(has_users ? sender.responses : {}).filter(is_success).map(({ body }) => body);
-    const text = cause === "reportsFailures" && failure_text(bodies, usual_bodies);
-    const [option, value] = text ? ["failures", text] : option_for(difference, cause);
+    if (sender.options.process === 'shared')
+      return { _fix: fixes.process.other, _accept: 'process: "fresh"' };
+    const bodies = Object.values(has_users ? sender.responses : {})
+      .filter(is_success)
+      .map(({ body }) => body);
+    const text = cause === 'reportsFailures' && failure_text(bodies, usual_bodies);
+    const [option, value] = text ? ['failures', text] : option_for(difference, cause);
     // A race between two retrievals, or between two updates, leaves an old state as a late event does.
-    const is_stale = difference.kind === "changed" && (difference.place === "stripe" || (cause === "handlesConcurrency" && retrieves));
-    const topic = difference.kind === "replaced" ? "replaced" : is_stale || difference.kind === "reordered" ? "handlesReordering" : cause;
+    const is_stale =
+      difference.kind === 'changed' &&
+      (difference.place === 'stripe' || (cause === 'handlesConcurrency' && retrieves));
+    const topic =
+      difference.kind === 'replaced'
+        ? 'replaced'
+        : is_stale || difference.kind === 'reordered'
+          ? 'handlesReordering'
+          : cause;
     const by_cause = fixes[client_of(difference.place, store)];
-    return { _fix: by_cause[topic] ?? by_cause.other, _accept: accepting_line(option, value, accepted) };
+    return {
+      _fix: by_cause[topic] ?? by_cause.other,
+      _accept: accepting_line(option, value, accepted),
+    };
   };
 
   /** @type {(world: World, cause: string) => any} */
@@ -110,43 +173,81 @@ export const app_properties = (name, causes, accepted, project) => {
     const { [name]: sender, redis } = { ...world.parts };
     const run = run_of(world, sender, [...accepted.ignore, ...updateTimes]);
     if (netsplitHost.referenceRun)
-      return JSON.stringify({ ...run, history: sender.history(), responses: sender._responses, retrieves: !has_users && sender._was_asked });
+      return JSON.stringify({
+        ...run,
+        history: sender.history(),
+        responses: sender._responses,
+        retrieves: !has_users && sender._was_asked,
+      });
     /** @type {Requests} */
     const requests = (values) => values.map((value) => [sender.id, value]);
     const { targets, irregularities, process } = sender.options;
-    const { notes, bodies, draws, calls } = JSON.parse(netsplitHost.remembered("reference", () =>
-      JSON.stringify(check_reference(targets, has_users, requests, accepted.ignore, project))));
+    const { notes, bodies, draws, calls } = JSON.parse(
+      netsplitHost.remembered('reference', () =>
+        JSON.stringify(check_reference(targets, has_users, requests, accepted.ignore, project)),
+      ),
+    );
     if (sender._pending.length > 0) {
-      return cause === listed("recoversOnRetry") &&
-        `${has_users ? "Request" : "Event"} ${sender._pending[0]} is retried for ever, and never succeeds.`;
+      return (
+        cause === listed('recoversOnRetry') &&
+        `${has_users ? 'Request' : 'Event'} ${sender._pending[0]} is retried for ever, and never succeeds.`
+      );
     }
-    netsplitHost.remark(process === "fresh" ? remarks.fresh_process : remarks.long_lived_process, String(irregularities));
+    netsplitHost.remark(
+      process === 'fresh' ? remarks.fresh_process : remarks.long_lived_process,
+      String(irregularities),
+    );
     const history = {
-      ...plain_history, ...sender.history(),
-      seen: sender._seen, is_irregular: sender._irregularities > 0, has_expiry: Boolean(redis?._is_used_after_expiry),
+      ...plain_history,
+      ...sender.history(),
+      seen: sender._seen,
+      is_irregular: sender._irregularities > 0,
+      has_expiry: Boolean(redis?._is_used_after_expiry),
     };
     /** @type {(earlier: number, later: number) => boolean} Two events keep their order unless the loader frees them. */
-    const keeps_order = (earlier, later) => !has_users && earlier < later && !targets[later - 1].overtakes?.includes(earlier);
+    const keeps_order = (earlier, later) =>
+      !has_users && earlier < later && !targets[later - 1].overtakes?.includes(earlier);
     // The intervals of a long-lived process move its clock further than the sender knows.
-    const clock_lead_s = process === "fresh" ? sender.clockLead() : late_s;
-    const plain = { requests, calls, choosers: [], rules: { ...rules_of(accepted), is_result: is_response, keeps_order } };
-    const [choosers, places] = JSON.parse(netsplitHost.remembered("choices and orders", () => JSON.stringify([
-      numbers_to(targets.length).filter((number) => draws && makes_choice(number, plain)),
-      has_users ? [] : order_dependent_places(targets.length, plain),
-    ])));
-    const any_order = `events about different objects may be applied in any order, which changes ${places.join(", ")} ` +
-      "(if their order matters, give them the same field about)";
-    for (const text of [...assumptions, ...places.length > 0 ? [any_order] : []]) netsplitHost.remark(remarks.assumption, text);
+    const clock_lead_s = process === 'fresh' ? sender.clockLead() : late_s;
+    const plain = {
+      requests,
+      calls,
+      choosers: [],
+      rules: { ...rules_of(accepted), is_result: is_response, keeps_order },
+    };
+    const [choosers, places] = JSON.parse(
+      netsplitHost.remembered('choices and orders', () =>
+        JSON.stringify([
+          numbers_to(targets.length).filter((number) => draws && makes_choice(number, plain)),
+          has_users ? [] : order_dependent_places(targets.length, plain),
+        ]),
+      ),
+    );
+    const any_order =
+      `events about different objects may be applied in any order, which changes ${places.join(', ')} ` +
+      '(if their order matters, give them the same field about)';
+    for (const text of [...assumptions, ...(places.length > 0 ? [any_order] : [])])
+      netsplitHost.remark(remarks.assumption, text);
     for (const [kind, text] of notes) netsplitHost.remark(kind, text);
     const test = { ...plain, choosers, rules: { ...plain.rules, clock_lead_s } };
     const text = JSON.stringify([run, history, clock_lead_s]);
-    const found = JSON.parse(netsplitHost.remembered(text, () => JSON.stringify(judge(JSON.parse(text)[0], history, test))));
+    const found = JSON.parse(
+      netsplitHost.remembered(text, () =>
+        JSON.stringify(judge(JSON.parse(text)[0], history, test)),
+      ),
+    );
     if (!found.involved.map(listed).includes(cause)) return undefined;
     if (listed(found.cause) !== cause)
-      return netsplitHost.remark(remarks.masked_cause, cause.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
-    const retrieves = !has_users && reference_run("early", requests(numbers_to(targets.length))).retrieves;
+      return netsplitHost.remark(
+        remarks.masked_cause,
+        cause.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
+      );
+    const retrieves =
+      !has_users && reference_run('early', requests(numbers_to(targets.length))).retrieves;
     const { why, values } = found.difference;
     return { why, values, ...advice_for(found.difference, cause, sender, bodies, retrieves) };
   };
-  return Object.fromEntries(causes.map((cause) => [cause, (world) => witness_of(world, cause) || undefined]));
+  return Object.fromEntries(
+    causes.map((cause) => [cause, (world) => witness_of(world, cause) || undefined]),
+  );
 };

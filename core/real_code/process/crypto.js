@@ -13,10 +13,12 @@ const randomUUID = () =>
     .replace(/(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-4$3-8$4-');
 
 /** @type {(draw: (...given: any[]) => unknown) => (...given: any[]) => unknown} */
-const with_optional_callback = (draw) => (...given) => {
-  if (typeof given.at(-1) !== 'function') return draw(...given);
-  return void setImmediate(given.pop(), null, draw(...given));
-};
+const with_optional_callback =
+  (draw) =>
+  (...given) => {
+    if (typeof given.at(-1) !== 'function') return draw(...given);
+    return void setImmediate(given.pop(), null, draw(...given));
+  };
 
 /** @type {(target: any, offset?: number, size?: number) => unknown} */
 function randomFillSync(target, offset = 0, size = target.byteLength - offset) {
@@ -30,7 +32,11 @@ function random_integer(...bounds) {
   return min + Math.floor(Math.random() * (max - min));
 }
 
-export const webcrypto = { subtle: real.webcrypto.subtle, getRandomValues: fill_random, randomUUID };
+export const webcrypto = {
+  subtle: real.webcrypto.subtle,
+  getRandomValues: fill_random,
+  randomUUID,
+};
 
 // Some getters of the module are slow, so all heaps share one copy of its members.
 if (!netsplitShared.has('crypto')) netsplitShared.set('crypto', { ...real });

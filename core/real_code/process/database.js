@@ -20,7 +20,9 @@ const columns_shown_max = 3;
 
 /** @type {(statement: Statement) => string} The SQL with its values, and without what an ORM adds. */
 export function readable_sql({ sql, values = [] }) {
-  const tables = new Set([...sql.matchAll(/\b(?:from|into|update|join) (?:"\w+"\.)?"?(\w+)/gi)].map(([, name]) => name));
+  const tables = new Set(
+    [...sql.matchAll(/\b(?:from|into|update|join) (?:"\w+"\.)?"?(\w+)/gi)].map(([, name]) => name),
+  );
   const columns = String.raw`((?:[\w."]+(?:::\w+)?, ?){${columns_shown_max}})[\w.":, ]+?`;
   return sql
     .replace(/\s+/g, ' ')
@@ -34,7 +36,9 @@ export function readable_sql({ sql, values = [] }) {
       return /^-?\d+(\.\d+)?$/.test(value) ? value : `'${value}'`;
     })
     .replace(/ AND 1=1| OFFSET 0\b|;? ?$/g, '')
-    .replace(/(WHERE|=) \(([^()]*)\)(?= [A-Z]{5}|$)/g, (all, word, inner) => (/\bselect\b/i.test(inner) ? all : `${word} ${inner}`))
+    .replace(/(WHERE|=) \(([^()]*)\)(?= [A-Z]{5}|$)/g, (all, word, inner) =>
+      /\bselect\b/i.test(inner) ? all : `${word} ${inner}`,
+    )
     .trim();
 }
 
@@ -93,10 +97,22 @@ export class Connection {
     // A library ends a transaction while the latest call in the project's code is still its last query.
     const is_end = /^(commit|rollback)$/i.test(text) && !current_site()?.callee.endsWith('query');
     const { site = is_end ? transaction.site : current_site() } = call;
-    const inputs = { transaction_ms: transaction.time_ms, statement_ms: host.now_ms, seed: private_random('database') };
+    const inputs = {
+      transaction_ms: transaction.time_ms,
+      statement_ms: host.now_ms,
+      seed: private_random('database'),
+    };
     const payload = { statement: this.#in_session(statement), inputs };
-    const fields = { sql: shortened(masked(text)), _connection: this.#name, _continues: this.#is_held };
-    const { result: reply, failure } = await call_part({ to: 'db', message: 'Query', fields, payload }, site, text);
+    const fields = {
+      sql: shortened(masked(text)),
+      _connection: this.#name,
+      _continues: this.#is_held,
+    };
+    const { result: reply, failure } = await call_part(
+      { to: 'db', message: 'Query', fields, payload },
+      site,
+      text,
+    );
     this.#is_held = Boolean(reply?.is_held);
     if (failure) throw new Error(failure);
     this.#settings = reply.settings ?? this.#settings;
@@ -115,7 +131,11 @@ export class Connection {
 
   close() {
     if (this.#is_held)
-      call_part({ to: 'db', message: 'Close', fields: { _connection: this.#name } }, current_site(), 'disconnect');
+      call_part(
+        { to: 'db', message: 'Close', fields: { _connection: this.#name } },
+        current_site(),
+        'disconnect',
+      );
     this.#is_held = false;
   }
 }

@@ -19,10 +19,10 @@ const { AsyncResource } = netsplitRunner.require('node:async_hooks');
 
 /** @param {Int32Array} state  This is Chris Doty-Humphrey's generator sfc32. */
 function next_word(state) {
-  const word = state[0] + state[1] + state[3]++ | 0;
-  state[0] = state[1] ^ state[1] >>> 9;
+  const word = (state[0] + state[1] + state[3]++) | 0;
+  state[0] = state[1] ^ (state[1] >>> 9);
   state[1] = state[2] + (state[2] << 3);
-  state[2] = (state[2] << 21 | state[2] >>> 11) + word;
+  state[2] = ((state[2] << 21) | (state[2] >>> 11)) + word;
   return word >>> 0;
 }
 
@@ -77,7 +77,8 @@ Math.random = () => {
 const NativeDate = Date;
 NativeDate.now = () => host.now_ms;
 globalThis.Date = new Proxy(NativeDate, {
-  construct: (target, given, subclass) => Reflect.construct(target, given.length > 0 ? given : [NativeDate.now()], subclass),
+  construct: (target, given, subclass) =>
+    Reflect.construct(target, given.length > 0 ? given : [NativeDate.now()], subclass),
   apply: () => String(new Date()),
 });
 NativeDate.prototype.constructor = Date;
@@ -126,34 +127,40 @@ const pool_at_top_of_stack = /^.*\n +at node_modules\/(pg-pool|postgres|tarn)(\n
 const pool_timer_ms_min = 10_000;
 
 /** @param {boolean} repeats */
-const timer_function = (repeats) => (/** @type {Function} */ callback, delay = 0, /** @type {unknown[]} */ ...values) => {
-  const delay_ms = delay >= 1 && delay < 2 ** 31 ? Math.trunc(delay) : 1;
-  const stack = repeats || delay_ms === 1 || delay_ms >= pool_timer_ms_min ? String(new Error().stack) : '';
-  const is_of_pool = pool_at_top_of_stack.test(stack);
-  /** @type {Timer} */
-  const timer = {
-    run: AsyncResource.bind(() => callback(...values)),
-    delay_ms,
-    due_ms: host.now_ms + delay_ms,
-    repeats,
-    has_ref: !is_of_pool,
-    is_housekeeping: is_of_pool || (repeats && own_place_in(stack) === undefined),
-    request: host.request,
+const timer_function =
+  (repeats) =>
+  (/** @type {Function} */ callback, delay = 0, /** @type {unknown[]} */ ...values) => {
+    const delay_ms = delay >= 1 && delay < 2 ** 31 ? Math.trunc(delay) : 1;
+    const stack =
+      repeats || delay_ms === 1 || delay_ms >= pool_timer_ms_min ? String(new Error().stack) : '';
+    const is_of_pool = pool_at_top_of_stack.test(stack);
+    /** @type {Timer} */
+    const timer = {
+      run: AsyncResource.bind(() => callback(...values)),
+      delay_ms,
+      due_ms: host.now_ms + delay_ms,
+      repeats,
+      has_ref: !is_of_pool,
+      is_housekeeping: is_of_pool || (repeats && own_place_in(stack) === undefined),
+      request: host.request,
+    };
+    const id = next_id();
+    timers.set(id, timer);
+    if (is_of_pool && delay_ms === 1) setImmediate(fire_timer, id);
+    return handle_of(id, timer);
   };
-  const id = next_id();
-  timers.set(id, timer);
-  if (is_of_pool && delay_ms === 1) setImmediate(fire_timer, id);
-  return handle_of(id, timer);
-};
 const clear = (/** @type {unknown} */ handle) => void timers.delete(Number(handle));
 
 /** @type {(delay_ms: number, value?: unknown) => Promise<unknown>} */
-export const sleep = (delay_ms, value) => new Promise((resolve) => setTimeout(resolve, delay_ms, value));
+export const sleep = (delay_ms, value) =>
+  new Promise((resolve) => setTimeout(resolve, delay_ms, value));
 
 const ignore = () => {};
 
 Object.assign(globalThis, {
-  setTimeout: Object.assign(timer_function(false), { [Symbol.for('nodejs.util.promisify.custom')]: sleep }),
+  setTimeout: Object.assign(timer_function(false), {
+    [Symbol.for('nodejs.util.promisify.custom')]: sleep,
+  }),
   setInterval: timer_function(true),
   clearTimeout: clear,
   clearInterval: clear,
@@ -182,7 +189,10 @@ export function fire_timer(id) {
 }
 
 /** @param {unknown} request */
-export const has_timer_of = (request) => [...timers.values()].some((timer) => timer.request === request && timer.has_ref && !timer.repeats);
+export const has_timer_of = (request) =>
+  [...timers.values()].some(
+    (timer) => timer.request === request && timer.has_ref && !timer.repeats,
+  );
 
 /**
  * Tells the simulator which timers to set and to cancel. A run must end, so an idle process stops its
@@ -194,7 +204,9 @@ export function update_timers(idle_ticks_max) {
   const is_busy = host.active.size + host.calls.size > 0;
   if (host.active.size > 0) idle_ticks = 0;
   const is_wanted = (/** @type {Timer | undefined} */ timer) =>
-    timer && (timer.has_ref || !timer.is_housekeeping) && (is_busy || (timer.has_ref && !timer.repeats) || idle_ticks < idle_ticks_max);
+    timer &&
+    (timer.has_ref || !timer.is_housekeeping) &&
+    (is_busy || (timer.has_ref && !timer.repeats) || idle_ticks < idle_ticks_max);
   for (const id of armed) {
     if (!is_wanted(timers.get(id)) && armed.delete(id)) host.commands.push({ cancel: id });
   }

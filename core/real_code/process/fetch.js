@@ -12,7 +12,9 @@ globalThis.fetch = async (input, options) => {
   signal.throwIfAborted();
   return new Promise((resolve, reject) => {
     // The request may still take effect. The signal of a Request stops when that is collected.
-    (options?.signal ?? signal).addEventListener('abort', () => reject(options?.signal?.reason ?? signal.reason));
+    (options?.signal ?? signal).addEventListener('abort', () =>
+      reject(options?.signal?.reason ?? signal.reason),
+    );
     send({ method, url: new URL(request.url), headers, body, site }).then(resolve, (cause) =>
       reject(new TypeError('fetch failed', { cause })),
     );

@@ -10,12 +10,17 @@ const log_lines_max = 100; // for one event
 const real_process = netsplitRunner.process;
 
 /** @param {boolean} is_error */
-const printer = (is_error) => (/** @type {unknown[]} */ ...values) => {
-  const line = values.map((value) => typeof value === 'string' ? value : shown(value)).join(' ');
-  const error = values.find((value) => value instanceof Error);
-  if (is_error && host.request) host.request.report.error = (error ? place_of(error.stack ?? '') : '') + line;
-  if (host.commands.length < log_lines_max) host.commands.push({ log: masked(line) });
-};
+const printer =
+  (is_error) =>
+  (/** @type {unknown[]} */ ...values) => {
+    const line = values
+      .map((value) => (typeof value === 'string' ? value : shown(value)))
+      .join(' ');
+    const error = values.find((value) => value instanceof Error);
+    if (is_error && host.request)
+      host.request.report.error = (error ? place_of(error.stack ?? '') : '') + line;
+    if (host.commands.length < log_lines_max) host.commands.push({ log: masked(line) });
+  };
 const ignore = () => {};
 
 /** @type {(names: string, value: unknown) => object} */
@@ -43,7 +48,10 @@ export const process = {
   memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0 }),
   [Symbol.toStringTag]: 'process',
   hrtime: Object.assign(
-    ([seconds, nanos] = [0, 0]) => [Math.floor(performance.now() / 1000) - seconds, performance.now() % 1000 * 1e6 - nanos],
+    ([seconds, nanos] = [0, 0]) => [
+      Math.floor(performance.now() / 1000) - seconds,
+      (performance.now() % 1000) * 1e6 - nanos,
+    ],
     { bigint: () => BigInt(performance.now()) * 1_000_000n },
   ),
   stdout: { write: printer(false) },

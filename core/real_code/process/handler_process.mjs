@@ -23,7 +23,12 @@ export class HandlerProcess {
       ...(permission_flag ? [permission_flag, `--allow-fs-read=${runner}`] : []),
       '--no-warnings',
       // Most objects live only as long as one heap, and optimised code would not outlive their classes.
-      ...['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc', '--no-opt'],
+      ...[
+        '--min-semi-space-size=64',
+        '--max-semi-space-size=64',
+        '--single-threaded-gc',
+        '--no-opt',
+      ],
       runner,
     ],
     {
@@ -49,7 +54,10 @@ export class HandlerProcess {
     this.#child.stdin.on('error', () => {});
     this.#child.stderr.on('data', (text) => (this.#log = `${this.#log}${text}`.slice(0, 4000)));
     process.once('exit', () => this.stop());
-    const contents = Object.entries(assets).map(([name, path]) => [name, readFileSync(path, 'base64')]);
+    const contents = Object.entries(assets).map(([name, path]) => [
+      name,
+      readFileSync(path, 'base64'),
+    ]);
     this.#send({ code, assets: Object.fromEntries(contents) });
   }
 
@@ -99,7 +107,9 @@ export class HandlerProcess {
 /** @param {{ first_commands: string, commands: string }} replay */
 function replay_difference({ first_commands, commands }) {
   const at = [...commands].findIndex((letter, i) => letter !== first_commands[i]);
-  const [first, second] = [first_commands, commands].map((text) => text.slice(Math.max(at - 60, 0), at + 20));
+  const [first, second] = [first_commands, commands].map((text) =>
+    text.slice(Math.max(at - 60, 0), at + 20),
+  );
   return (
     `the code is not deterministic: it has sent …${first}…, and in a replay …${second}…; ` +
     'list the module that makes this value under replace in the test file'

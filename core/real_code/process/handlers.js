@@ -32,7 +32,8 @@ const is_app = (value) => is_express(value) || typeof value?.fetch === 'function
 async function call_fetch_handler(handler, { url, method, headers, body, params }) {
   const request = new NextRequest(url, { method, headers, body: body || undefined });
   // Next.js has passed the parameters as a promise since version 15.
-  const response = await (handler.fetch ? handler.fetch(request, process.env, { waitUntil() {} })
+  const response = await (handler.fetch
+    ? handler.fetch(request, process.env, { waitUntil() {} })
     : handler(request, { params: Object.assign(Promise.resolve(params), params) }));
   if (!(response instanceof Response)) throw new Error('the handler returns no Response');
   return { status: response.status, body: await response.text() };
@@ -44,12 +45,21 @@ export async function call_handler(incoming) {
   const { may_be_for_node, express } = routes[incoming.route];
   const name = incoming.export ?? (incoming.method in module ? incoming.method : undefined);
   const exports = [module.default, ...Object.values(module)];
-  const handler = name ? module[name] : server?.handler ?? exports.find(is_app) ?? module.default;
+  const handler = name ? module[name] : (server?.handler ?? exports.find(is_app) ?? module.default);
   if (typeof handler !== 'function' && !is_app(handler)) {
-    refuse(`a route without ${name ? `the function ${name}` : `an app, a default export or the export ${incoming.method}`}`,
-      `name one of its exports (${Object.keys(module).join(', ')}) with the option export`);
+    refuse(
+      `a route without ${name ? `the function ${name}` : `an app, a default export or the export ${incoming.method}`}`,
+      `name one of its exports (${Object.keys(module).join(', ')}) with the option export`,
+    );
   }
-  if (incoming.arguments) return { status: 200, body: JSON.stringify(await handler(...incoming.arguments)) ?? '' };
-  const is_for_node = is_express(handler) || (server && !name ? server.is_for_node : !handler.fetch && name !== incoming.method && handler.length > 1);
-  return is_for_node && may_be_for_node ? call_node_handler(handler, incoming, module, express?.()) : call_fetch_handler(handler, incoming);
+  if (incoming.arguments)
+    return { status: 200, body: JSON.stringify(await handler(...incoming.arguments)) ?? '' };
+  const is_for_node =
+    is_express(handler) ||
+    (server && !name
+      ? server.is_for_node
+      : !handler.fetch && name !== incoming.method && handler.length > 1);
+  return is_for_node && may_be_for_node
+    ? call_node_handler(handler, incoming, module, express?.())
+    : call_fetch_handler(handler, incoming);
 }

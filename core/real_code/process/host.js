@@ -57,7 +57,7 @@ export const host = {
   calls: new Map(),
   /** @type {string | null} */
   refusal: null,
-  is_loading: false,  // the project's top-level code is running
+  is_loading: false, // the project's top-level code is running
 };
 
 let last_id = 0;
@@ -92,17 +92,24 @@ export const replace_advice = 'list the module that uses it under replace in the
  * @param {boolean} [has_instances]  `new` succeeds, as a client's constructor may run although no call uses the client
  * @returns {any}
  */
-export const unsupported = (name, advice = replace_advice, has_instances = false) => new Proxy(function () {}, {
-  apply: () => refuse(name, advice),
-  construct: () => has_instances ? unsupported(name, advice) : refuse(name, advice),
-  get: (target, key) => typeof key === 'symbol' || key in target || ['then', 'default', '__esModule'].includes(key)
-    ? Reflect.get(target, key) : unsupported(has_instances || name.endsWith(')') ? name : `${name}.${key}`, advice, has_instances),
-});
+export const unsupported = (name, advice = replace_advice, has_instances = false) =>
+  new Proxy(function () {}, {
+    apply: () => refuse(name, advice),
+    construct: () => (has_instances ? unsupported(name, advice) : refuse(name, advice)),
+    get: (target, key) =>
+      typeof key === 'symbol' || key in target || ['then', 'default', '__esModule'].includes(key)
+        ? Reflect.get(target, key)
+        : unsupported(
+            has_instances || name.endsWith(')') ? name : `${name}.${key}`,
+            advice,
+            has_instances,
+          ),
+  });
 
 /** @type {(name: string, advice?: string, has_instances?: boolean) => any} */
 export function unsupported_module(...given) {
   const whole = unsupported(...given);
-  return new Proxy(whole, { getPrototypeOf: () => whole });  // esbuild looks for named imports in the prototype
+  return new Proxy(whole, { getPrototypeOf: () => whole }); // esbuild looks for named imports in the prototype
 }
 
 /**
@@ -113,10 +120,21 @@ export function unsupported_module(...given) {
  * @param {string} [advice]
  * @returns {T}
  */
-export const with_others_unsupported = (name, members, advice) => Object.setPrototypeOf(members, new Proxy({}, {
-  get: (target, key) => typeof key === 'symbol' || key in target || ['then', 'default', '__esModule', 'toJSON'].includes(key)
-    ? Reflect.get(target, key) : unsupported(`${name}.${key}`, advice),
-}));
+export const with_others_unsupported = (name, members, advice) =>
+  Object.setPrototypeOf(
+    members,
+    new Proxy(
+      {},
+      {
+        get: (target, key) =>
+          typeof key === 'symbol' ||
+          key in target ||
+          ['then', 'default', '__esModule', 'toJSON'].includes(key)
+            ? Reflect.get(target, key)
+            : unsupported(`${name}.${key}`, advice),
+      },
+    ),
+  );
 
 /** @type {(value: any, depth?: number) => string} A value as a finding shows it. */
 export function shown(value, depth = 0) {
@@ -127,7 +145,9 @@ export function shown(value, depth = 0) {
   if (typeof value.toJSON === 'function') return JSON.stringify(value);
   if (depth > 3) return '…';
   if (Array.isArray(value)) return `[${value.map((one) => shown(one, depth + 1)).join(', ')}]`;
-  return `{ ${Object.entries(value).map(([name, one]) => `${name}: ${shown(one, depth + 1)}`).join(', ')} }`.replace('{  }', '{}');
+  return `{ ${Object.entries(value)
+    .map(([name, one]) => `${name}: ${shown(one, depth + 1)}`)
+    .join(', ')} }`.replace('{  }', '{}');
 }
 
 /** @type {(text: string, length_max?: number) => string} */
@@ -143,21 +163,33 @@ export const shortened = (text, length_max = 150) =>
  */
 export function call_part({ fields, ...request }, site, text) {
   const call = next_id();
-  const origin = { '_#at': site?.offset ?? 0, '_#as': [shortened(site?.callee || request.to), shortened(masked(text))] };
+  const origin = {
+    '_#at': site?.offset ?? 0,
+    '_#as': [shortened(site?.callee || request.to), shortened(masked(text))],
+  };
   if (host.request) host.request.report.calls += 1;
   if (request.message === 'Perform') host.request?.report.effects.push(fields.action);
   host.commands.push({ call, ...request, fields: { ...fields, ...origin } });
-  return new Promise((settle) => host.calls.set(call, { settle, request: host.request, action: fields.action ?? '', sent: [request.to, request.message, request.payload ? text : fields] }));
+  return new Promise((settle) =>
+    host.calls.set(call, {
+      settle,
+      request: host.request,
+      action: fields.action ?? '',
+      sent: [request.to, request.message, request.payload ? text : fields],
+    }),
+  );
 }
 
 /**
  * Each service has its own idempotency keys, and keeps them for a day.
  * @type {(service: string, key: string | null | undefined) => string | undefined}
  */
-export const scoped_key = (service, key) => key ? `${service} ${host.request?.day ?? 0} ${key}` : undefined;
+export const scoped_key = (service, key) =>
+  key ? `${service} ${host.request?.day ?? 0} ${key}` : undefined;
 
 /**
  * What a reference run must know about a call to a service, in order to compare the order of calls.
  * @type {(service: string, object?: string) => object | undefined}
  */
-export const call_notes = (service, object) => host.request?.explains ? { service, object, request: host.request.number } : undefined;
+export const call_notes = (service, object) =>
+  host.request?.explains ? { service, object, request: host.request.number } : undefined;

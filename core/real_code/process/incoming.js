@@ -23,28 +23,54 @@ function signature_headers(number, body, is_from_stripe) {
   const secret = Object.values(test.options.env ?? {}).find((value) => value.startsWith('whsec_'));
   const timestamp = String(Math.floor(host.now_ms / 1000));
   if (secret === undefined) return {};
-  if (is_from_stripe) return { 'stripe-signature': `t=${timestamp},v1=${hmac('sha256', secret, `${timestamp}.${body}`)}` };
+  if (is_from_stripe)
+    return {
+      'stripe-signature': `t=${timestamp},v1=${hmac('sha256', secret, `${timestamp}.${body}`)}`,
+    };
   // This is the scheme of standardwebhooks.com, whose headers Svix also sends under its own name.
   const id = `msg_${number}`;
   const signature = `v1,${hmac('sha256', Buffer.from(secret.slice('whsec_'.length), 'base64'), `${id}.${timestamp}.${body}`, 'base64')}`;
-  return Object.fromEntries(['webhook', 'svix'].flatMap((prefix) =>
-    Object.entries({ id, timestamp, signature }).map(([name, value]) => [`${prefix}-${name}`, value])));
+  return Object.fromEntries(
+    ['webhook', 'svix'].flatMap((prefix) =>
+      Object.entries({ id, timestamp, signature }).map(([name, value]) => [
+        `${prefix}-${name}`,
+        value,
+      ]),
+    ),
+  );
 }
 
 /** @type {(number: number, active: import('./host.js').ActiveRequest) => Promise<Incoming>} */
 export async function incoming_request(number, active) {
   const { events, requests } = test.options;
   const stripe_event = project.stripe.events[number - 1];
-  const given = stripe_event ? { body: { ...stripe_event, created: stripe_event.created + (active.shift ?? 0) } } : (requests ?? events)[number - 1];
+  const given = stripe_event
+    ? { body: { ...stripe_event, created: stripe_event.created + (active.shift ?? 0) } }
+    : (requests ?? events)[number - 1];
   const { route, method, path, export: name } = project.targets[number - 1];
-  const body = typeof given.body === 'string' ? given.body : JSON.stringify(given.body) ?? '';
+  const body = typeof given.body === 'string' ? given.body : (JSON.stringify(given.body) ?? '');
   const headers = new Headers({
-    host: 'example.com', 'content-type': 'application/json', 'content-length': String(Buffer.byteLength(body)),
-    ...events && signature_headers(number, body, Boolean(stripe_event)), ...given.user && session_headers(given.user),
+    host: 'example.com',
+    'content-type': 'application/json',
+    'content-length': String(Buffer.byteLength(body)),
+    ...(events && signature_headers(number, body, Boolean(stripe_event))),
+    ...(given.user && session_headers(given.user)),
   });
-  const own_headers = typeof given.headers === 'function' ? await given.headers(body) : given.headers;
-  for (const [header, value] of Object.entries(own_headers ?? {})) headers.set(header, String(value));
+  const own_headers =
+    typeof given.headers === 'function' ? await given.headers(body) : given.headers;
+  for (const [header, value] of Object.entries(own_headers ?? {}))
+    headers.set(header, String(value));
   Object.assign(active, { headers, user: given.user });
   const params = test.trial?.watch(body, given.params ?? {}) ?? given.params ?? {};
-  return { route, method, url: `https://example.com${path}`, headers, body, params, export: name, arguments: given.arguments, user: given.user };
+  return {
+    route,
+    method,
+    url: `https://example.com${path}`,
+    headers,
+    body,
+    params,
+    export: name,
+    arguments: given.arguments,
+    user: given.user,
+  };
 }

@@ -20,7 +20,10 @@ export async function neon_response({ headers, body, site }) {
   const results = [];
   try {
     for (const statement of statements) {
-      const { error, results: [{ fields = [], rows, tag } = { rows: [], tag: '' }] } = await connection.query(statement, { site });
+      const {
+        error,
+        results: [{ fields = [], rows, tag } = { rows: [], tag: '' }],
+      } = await connection.query(statement, { site });
       if (error) return Response.json(error, { status: 400 });
       const columns = fields.map(({ name, type }) => ({ name, dataTypeID: type }));
       const words = tag.split(' ');

@@ -14,11 +14,17 @@ import { user_response } from './supabase_auth.js';
 /** @typedef {(request: Outgoing) => Promise<Response>} Service  rejects if the connection fails */
 
 const key_headers = ['idempotency-key', 'x-idempotency-key', 'paypal-request-id'];
-const id_segment = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/;  // but not a version
+const id_segment = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/; // but not a version
 
 /** @type {(pattern: string, route: string) => boolean} A star stands for any text. */
 const matches = (pattern, route) =>
-  new RegExp(`^${pattern.replace(/\/$/, '').split('*').map((part) => part.replace(/\W/g, '\\$&')).join('.*')}/?$`).test(route);
+  new RegExp(
+    `^${pattern
+      .replace(/\/$/, '')
+      .split('*')
+      .map((part) => part.replace(/\W/g, '\\$&'))
+      .join('.*')}/?$`,
+  ).test(route);
 
 /** @type {(text: string) => unknown} */
 function parsed(text) {
@@ -33,21 +39,43 @@ function parsed(text) {
 async function stated_response({ method, url, headers, body, site }, pattern, stated) {
   // Where the test's route has a star, a segment with a digit may be a generated id, so it counts as an argument.
   const address = masked(`${url.host}${url.pathname}`);
-  const general = pattern.includes('*') ? address.replace(new RegExp(id_segment, 'g'), '/*') : address;
+  const general = pattern.includes('*')
+    ? address.replace(new RegExp(id_segment, 'g'), '/*')
+    : address;
   const action = `${method} ${general}`;
   const id = masked(`${general === address ? '' : `${address} `}${url.search}${body}`);
-  const idempotencyKey = scoped_key(url.host, key_headers.map((name) => headers.get(name)).find(Boolean));
+  const idempotencyKey = scoped_key(
+    url.host,
+    key_headers.map((name) => headers.get(name)).find(Boolean),
+  );
   // A POST to an address that does not end with an id creates an object, and changes none.
-  const has_object = method !== 'POST' || id_segment.test(address.replace(/\/$/, '').replace(/^.*(?=\/)/, ''));
+  const has_object =
+    method !== 'POST' || id_segment.test(address.replace(/\/$/, '').replace(/^.*(?=\/)/, ''));
   const _notes = call_notes(url.host, has_object ? address + url.search : undefined);
-  const request = method === 'GET' ? { message: 'Read', fields: { action } } : { message: 'Perform', fields: { action, id, idempotencyKey, _notes } };
-  const { failure } = await call_part({ to: 'services', is_http: true, ...request }, site ?? { offset: 0, place: '', callee: 'fetch' },
-    [`${method} ${address}`, body && shown(parsed(body))].filter(Boolean).join(', '));
-  if (failure === 'timeout') throw Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
-  if (failure === 'key reused') return Response.json({ error: 'This idempotency key was used with other parameters.' }, { status: 422 });
+  const request =
+    method === 'GET'
+      ? { message: 'Read', fields: { action } }
+      : { message: 'Perform', fields: { action, id, idempotencyKey, _notes } };
+  const { failure } = await call_part(
+    { to: 'services', is_http: true, ...request },
+    site ?? { offset: 0, place: '', callee: 'fetch' },
+    [`${method} ${address}`, body && shown(parsed(body))].filter(Boolean).join(', '),
+  );
+  if (failure === 'timeout')
+    throw Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
+  if (failure === 'key reused')
+    return Response.json(
+      { error: 'This idempotency key was used with other parameters.' },
+      { status: 422 },
+    );
   if (failure) return Response.json({ error: 'Try again later.' }, { status: parseInt(failure) });
-  const result = typeof stated === 'function' ? await stated({ url, headers, body: parsed(body) }) : stated;
-  return result instanceof Response ? result : typeof result === 'string' ? new Response(result) : Response.json(result ?? null);
+  const result =
+    typeof stated === 'function' ? await stated({ url, headers, body: parsed(body) }) : stated;
+  return result instanceof Response
+    ? result
+    : typeof result === 'string'
+      ? new Response(result)
+      : Response.json(result ?? null);
 }
 
 /** @type {Service} */
@@ -55,11 +83,18 @@ export async function send(request) {
   const { method, url, site } = request;
   if (url.hostname === 'api.stripe.com') return stripe_response(request);
   const route = `${method} ${url.origin}${url.pathname}`;
-  const stated = Object.entries(test.options.responses ?? {}).find(([pattern]) => matches(pattern, route));
+  const stated = Object.entries(test.options.responses ?? {}).find(([pattern]) =>
+    matches(pattern, route),
+  );
   if (stated) return stated_response(request, ...stated);
   if (url.hostname.endsWith('.upstash.io') && project.uses_redis) return upstash_response(request);
   if (request.headers.has('neon-connection-string')) return neon_response(request);
   if (url.pathname.startsWith('/rest/v1/') && project.catalog) return postgrest_response(request);
-  if (method === 'GET' && /^\/auth\/v1\/(user$|admin\/users\/)/.test(url.pathname)) return user_response(request);
-  return refuse(`a request to ${url.host}, or to any other real host`, `give its response in the test file: responses: { "${route}": {} }`, site);
+  if (method === 'GET' && /^\/auth\/v1\/(user$|admin\/users\/)/.test(url.pathname))
+    return user_response(request);
+  return refuse(
+    `a request to ${url.host}, or to any other real host`,
+    `give its response in the test file: responses: { "${route}": {} }`,
+    site,
+  );
 }

@@ -24,8 +24,14 @@ if (!netsplitShared.has('http')) {
 
 /** @type {(listener: Listener) => Socket} */
 function socket_to(listener) {
-  const [client, server] = [new Socket(), Object.assign(new Socket(), { listener, encrypted: true })];
-  for (const [from, to] of [[client, server], [server, client]]) {
+  const [client, server] = [
+    new Socket(),
+    Object.assign(new Socket(), { listener, encrypted: true }),
+  ];
+  for (const [from, to] of [
+    [client, server],
+    [server, client],
+  ]) {
     from.peer.on_data = to.peer.send;
     from.peer.on_end = to.peer.end;
   }
@@ -39,7 +45,11 @@ function socket_to(listener) {
  */
 export const exchange = ({ url, method, headers, body }, listener) =>
   new Promise((resolve, reject) => {
-    const options = { method, headers: Object.fromEntries(headers), createConnection: () => socket_to(listener) };
+    const options = {
+      method,
+      headers: Object.fromEntries(headers),
+      createConnection: () => socket_to(listener),
+    };
     http
       .request(url.replace(/^https/, 'http'), /** @type {any} */ (options), async (response) =>
         resolve({ status: response.statusCode ?? 0, body: await text(response) }),
@@ -80,8 +90,15 @@ export function node_http(protocol) {
     const has_url = typeof given[0] === 'string' || given[0] instanceof URL;
     const options = { ...(has_url && urlToHttpOptions(new URL(given.shift()))), ...given[0] };
     const listener = service_listener(protocol, current_site());
-    const transport = { protocol: 'http:', agent: undefined, createConnection: () => socket_to(listener) };
-    return http.request({ ...options, ...transport, defaultPort: protocol === 'http:' ? 80 : 443 }, callback);
+    const transport = {
+      protocol: 'http:',
+      agent: undefined,
+      createConnection: () => socket_to(listener),
+    };
+    return http.request(
+      { ...options, ...transport, defaultPort: protocol === 'http:' ? 80 : 443 },
+      callback,
+    );
   }
   const { Agent, IncomingMessage, OutgoingMessage, ServerResponse, METHODS, STATUS_CODES } = http;
   return {

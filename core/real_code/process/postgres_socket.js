@@ -17,7 +17,8 @@ const error_fields = {
   ...{ s: 'schema', t: 'table', c: 'column', n: 'constraint', R: 'routine' },
 };
 // Knex and postgres.js send these queries whenever they connect.
-const handshake_query = /^(select version\(\);?$|\s*select b\.oid, b\.typarray\s+from pg_catalog\.pg_type a\s)/;
+const handshake_query =
+  /^(select version\(\);?$|\s*select b\.oid, b\.typarray\s+from pg_catalog\.pg_type a\s)/;
 
 /** @param {number} value */
 const int16 = (value) => Buffer.of(value >> 8, value);
@@ -35,21 +36,31 @@ function message(type, parts = []) {
 /** @param {Result['fields']} fields */
 function row_description(fields) {
   if (!fields) return message('n');
-  const parts = fields.flatMap(({ name, type }) =>
-    [string(name), int32(0), int16(0), int32(type), int16(-1), int32(-1), int16(0)]);
+  const parts = fields.flatMap(({ name, type }) => [
+    string(name),
+    int32(0),
+    int16(0),
+    int32(type),
+    int16(-1),
+    int32(-1),
+    int16(0),
+  ]);
   return message('T', [int16(fields.length), ...parts]);
 }
 
 /** @param {(string | null)[]} row */
 function data_row(row) {
   const parts = row.flatMap((value) =>
-    value === null ? [int32(-1)] : [int32(Buffer.byteLength(value)), Buffer.from(value)]);
+    value === null ? [int32(-1)] : [int32(Buffer.byteLength(value)), Buffer.from(value)],
+  );
   return message('D', [int16(row.length), ...parts]);
 }
 
 /** @param {Record<string, string | undefined>} error */
 function error_response(error) {
-  const parts = Object.entries(error_fields).flatMap(([code, name]) => error[name] ? [string(code + error[name])] : []);
+  const parts = Object.entries(error_fields).flatMap(([code, name]) =>
+    error[name] ? [string(code + error[name])] : [],
+  );
   return message('E', [...parts, string('')]);
 }
 
@@ -65,7 +76,10 @@ class Reader {
   }
   int16 = () => this.bytes(2).readUInt16BE();
   int32 = () => this.bytes(4).readInt32BE();
-  string = () => this.bytes(this.body.indexOf(0, this.#offset) + 1 - this.#offset).toString().slice(0, -1);
+  string = () =>
+    this.bytes(this.body.indexOf(0, this.#offset) + 1 - this.#offset)
+      .toString()
+      .slice(0, -1);
   /** @type {<T>(read: (index: number) => T) => T[]} */
   list = (read) => Array.from({ length: this.int16() }, (unused, index) => read(index));
 }
@@ -91,7 +105,8 @@ class Backend {
     for (let name; (name = reader.string());) parameters[name] = reader.string();
     const { user, options = '', ...settings } = parameters;
     for (const name of ['database', 'application_name', 'client_encoding']) delete settings[name];
-    for (const [, name, value] of options.matchAll(/(?:-c ?|--)([\w.]+)=(\S*)/g)) settings[name] = value;
+    for (const [, name, value] of options.matchAll(/(?:-c ?|--)([\w.]+)=(\S*)/g))
+      settings[name] = value;
     this.connection = new Connection({ user, settings });
     const reported = { server_version: project.postgres_version, integer_datetimes: 'on' };
     this.output.push(
@@ -150,7 +165,10 @@ class Backend {
 
   /** @param {Reader} reader */
   #parse(reader) {
-    this.#statements.set(reader.string(), { sql: reader.string(), types: reader.list(reader.int32) });
+    this.#statements.set(reader.string(), {
+      sql: reader.string(),
+      types: reader.list(reader.int32),
+    });
     this.output.push(message('1'));
   }
 
@@ -164,7 +182,8 @@ class Backend {
       const bytes = reader.bytes(size);
       return (formats[index] ?? formats[0]) ? { hex: bytes.toString('hex') } : bytes.toString();
     });
-    if (reader.list(reader.int16).includes(1)) refuse('results in binary format', 'turn that option off');
+    if (reader.list(reader.int16).includes(1))
+      refuse('results in binary format', 'turn that option off');
     this.#portals.set(portal, { statement: { sql: '', ...this.#statements.get(name), values } });
     this.output.push(message('2'));
   }
@@ -189,7 +208,8 @@ class Backend {
     if (reply.error) reply = await this.#run(statement);
     if (reply.error) return this.#fail(reply);
     const { parameters = [] } = reply;
-    if (has_parameters) this.output.push(message('t', [int16(parameters.length), ...parameters.map(int32)]));
+    if (has_parameters)
+      this.output.push(message('t', [int16(parameters.length), ...parameters.map(int32)]));
     this.output.push(row_description(reply.results[0]?.fields));
     return undefined;
   }
@@ -198,7 +218,8 @@ class Backend {
   async #execute(name, rows_max) {
     const portal = this.#portals.get(name) ?? { statement: { sql: '' } };
     if (!portal.result) {
-      if (this.#has_committed) refuse('a pipeline as an implicit transaction', 'begin a transaction first');
+      if (this.#has_committed)
+        refuse('a pipeline as an implicit transaction', 'begin a transaction first');
       const reply = await this.#run(portal.statement);
       if (reply.error) return this.#fail(reply);
       this.#has_committed = this.#status === 'I';
@@ -225,13 +246,15 @@ export function serve_postgres(peer) {
     queue = queue.then(task);
     queue.catch(peer.reset); // the queue stays rejected
   };
-  const flush = () => backend.output.length > 0 && peer.send(Buffer.concat(backend.output.splice(0)));
+  const flush = () =>
+    backend.output.length > 0 && peer.send(Buffer.concat(backend.output.splice(0)));
   peer.on_end = () => enqueue(() => (backend.connection.close(), peer.end()));
   peer.on_data = (chunk) => {
     input = Buffer.concat([input, chunk]);
     for (;;) {
       const type_size = Number(has_started); // the first messages have no type
-      const size = input.length < type_size + 4 ? Infinity : type_size + input.readInt32BE(type_size);
+      const size =
+        input.length < type_size + 4 ? Infinity : type_size + input.readInt32BE(type_size);
       if (input.length < size) return;
       const type = input.toString('latin1', 0, type_size);
       const reader = new Reader(input.subarray(type_size + 4, size));

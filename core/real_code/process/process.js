@@ -51,7 +51,7 @@ async function response_to(number, request) {
     if (response.status >= 400) request.report.error ??= response.body;
     return response;
   } catch (error) {
-    console.error(error);  // as the frameworks do
+    console.error(error); // as the frameworks do
     request.report.error = place_of(/** @type {Error} */ (error)?.stack ?? '') + shown(error);
     return { status: 500, body: '' };
   }
@@ -59,7 +59,15 @@ async function response_to(number, request) {
 
 /** @param {{ request: number, now: number } & Pick<ActiveRequest, "number" | "seed" | "explains" | "day" | "shift">} event */
 async function serve({ request: id, now, ...given }) {
-  const report = { written: [], misses: [], updates: [], rejections: [], assumptions: [], calls: 0, effects: [] };
+  const report = {
+    written: [],
+    misses: [],
+    updates: [],
+    rejections: [],
+    assumptions: [],
+    calls: 0,
+    effects: [],
+  };
   /** @type {ActiveRequest} */
   const request = { ...given, streams: new Map(), failed_calls: new Map(), after: [], report };
   host.now_ms = Math.max(host.now_ms, now + project.clock_offset_ms);
@@ -68,7 +76,8 @@ async function serve({ request: id, now, ...given }) {
   const response = await response_to(request.number, request);
   host.active.delete(request);
   // A query of Prisma starts only when it is awaited.
-  for (const task of request.after) setImmediate(() => Promise.resolve().then(task).catch(console.error));
+  for (const task of request.after)
+    setImmediate(() => Promise.resolve().then(task).catch(console.error));
   responses.push({ request, id, ...response });
 }
 
@@ -83,8 +92,14 @@ export function receive(text) {
   if (!call) return;
   host.calls.delete(event.call);
   const { request } = call;
-  if (transient_failures.test(event.failure) || event.result?.is_transient) request?.failed_calls.set(JSON.stringify(call.sent), call.action);
-  else if (request?.failed_calls.size && event.failure === undefined && request.failed_calls.delete(JSON.stringify(call.sent))) request.has_retried = true;
+  if (transient_failures.test(event.failure) || event.result?.is_transient)
+    request?.failed_calls.set(JSON.stringify(call.sent), call.action);
+  else if (
+    request?.failed_calls.size &&
+    event.failure === undefined &&
+    request.failed_calls.delete(JSON.stringify(call.sent))
+  )
+    request.has_retried = true;
   call.settle(event);
 }
 
@@ -97,17 +112,28 @@ export const dispose = dispose_storages;
 
 export function finish() {
   test.trial?.finish();
-  if (host.refusal !== null) return JSON.stringify([{ refusal: masked(host.refusal).replace(/\s+/g, ' ') }]);
+  if (host.refusal !== null)
+    return JSON.stringify([{ refusal: masked(host.refusal).replace(/\s+/g, ' ') }]);
   for (const { request, id, status, body } of responses.splice(0)) {
     const { report } = request;
-    const unfinished = [...host.calls.values()].filter((call) => call.request === request).map(({ action }) => action);
+    const unfinished = [...host.calls.values()]
+      .filter((call) => call.request === request)
+      .map(({ action }) => action);
     if (has_timer_of(request)) unfinished.push('');
     const response = {
-      status, _body: test.options.requests && body,
+      status,
+      _body: test.options.requests && body,
       _disturbed: [...new Set([...request.failed_calls.values(), ...unfinished])].sort(),
       _retried: request.has_retried,
       _draws: request.has_drawn,
-      _report: request.explains ? { ...report, place: request.latest_place, changes: [...report.written, ...report.effects], effects: report.effects.length + unfinished.length > 0 } : undefined,
+      _report: request.explains
+        ? {
+            ...report,
+            place: request.latest_place,
+            changes: [...report.written, ...report.effects],
+            effects: report.effects.length + unfinished.length > 0,
+          }
+        : undefined,
     };
     host.commands.push({ respond: id, response });
   }

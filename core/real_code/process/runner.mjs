@@ -67,7 +67,10 @@ void [Request, AbortSignal, TextEncoder, structuredClone];
 /** The objects that the runtime or a project may change, and their properties before any change. */
 const originals = [globalThis, Math, Date, Date.prototype, Error, BigInt.prototype, AbortSignal]
   .concat(/** @type {any} */ (Intl.DateTimeFormat.prototype))
-  .map((owner) => ({ owner, properties: /** @type {any} */ (Object.getOwnPropertyDescriptors(owner)) }));
+  .map((owner) => ({
+    owner,
+    properties: /** @type {any} */ (Object.getOwnPropertyDescriptors(owner)),
+  }));
 
 /** @type {(change: Change) => void} */
 function apply([owner, key, value]) {
@@ -83,7 +86,8 @@ function undo_changes() {
     for (const key of Reflect.ownKeys(owner)) {
       const value = Reflect.getOwnPropertyDescriptor(owner, key);
       const original = Object.hasOwn(properties, key) ? properties[key] : undefined;
-      if (original && Object.is(value?.value, original.value) && value?.get === original.get) continue;
+      if (original && Object.is(value?.value, original.value) && value?.get === original.get)
+        continue;
       changes.push([owner, key, value]);
       apply([owner, key, original]);
     }
@@ -107,7 +111,8 @@ function activate(heap) {
 }
 
 /** Node.js emits this event when it has no work left, not even in its thread pool. */
-const idle = () => new Promise((resolve) => process.once('beforeExit', () => setImmediate(resolve)));
+const idle = () =>
+  new Promise((resolve) => process.once('beforeExit', () => setImmediate(resolve)));
 
 /** @type {(events: string[], evaluate: () => EntryPoints) => Promise<string>} */
 async function respond(events, evaluate) {
@@ -143,8 +148,12 @@ async function main() {
   disable_network();
   write_line(''); // the folder of this file may now be removed
   const { code, assets } = read_line();
-  const bundle = compileFunction(code, ['netsplitRunner', 'netsplitShared'], { filename: 'process.js' });
-  const shared = new Map(Object.keys(assets).map((name) => [name, Buffer.from(assets[name], 'base64')]));
+  const bundle = compileFunction(code, ['netsplitRunner', 'netsplitShared'], {
+    filename: 'process.js',
+  });
+  const shared = new Map(
+    Object.keys(assets).map((name) => [name, Buffer.from(assets[name], 'base64')]),
+  );
   const runner = {
     require,
     process,

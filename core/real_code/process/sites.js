@@ -32,7 +32,9 @@ function enter(mark) {
 function leave(mark, result) {
   enter(mark);
   // Reading a member of a stub would turn its call into that of a factory.
-  const is_query = typeof result === 'object' && (!isProxy(result) || result[Symbol.toStringTag] === 'PrismaPromise');
+  const is_query =
+    typeof result === 'object' &&
+    (!isProxy(result) || result[Symbol.toStringTag] === 'PrismaPromise');
   const then = is_query ? result?.then : undefined;
   if (typeof then !== 'function' || then === Promise.prototype.then) return result;
   /** @type {(this: unknown, ...given: unknown[]) => unknown} */
@@ -46,7 +48,11 @@ function leave(mark, result) {
 }
 const marked_queries = new WeakSet();
 
-Object.assign(globalThis, { netsplitEnter: enter, netsplitLeave: leave, netsplitSite: current_site });
+Object.assign(globalThis, {
+  netsplitEnter: enter,
+  netsplitLeave: leave,
+  netsplitSite: current_site,
+});
 
 /** @type {(line: number) => string} The project's line or the package at a line of the bundle. */
 function origin_of(line) {

@@ -29,7 +29,10 @@ export class Socket extends Duplex {
     on_data: (chunk) => this.#choose_server(chunk),
     on_end: () => this.peer.end(),
     send: (bytes) => this.#receive(bytes),
-    reset: () => void setImmediate(() => this.destroy(Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }))),
+    reset: () =>
+      void setImmediate(() =>
+        this.destroy(Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' })),
+      ),
     end: () => this.#receive(null),
   };
   #address = '';
@@ -99,9 +102,13 @@ export class Socket extends Duplex {
 
 // The simulator's calls have a timeout of their own.
 for (const name of ['setTimeout', 'setNoDelay', 'setKeepAlive', 'ref', 'unref']) {
-  Reflect.set(Socket.prototype, name, /** @this {Socket} */ function () {
-    return this;
-  });
+  Reflect.set(
+    Socket.prototype,
+    name,
+    /** @this {Socket} */ function () {
+      return this;
+    },
+  );
 }
 
 /** @param {any[]} given */
@@ -112,5 +119,6 @@ export const net = { Socket, connect, createConnection: connect, isIP, isIPv4, i
 export const tls = {
   TLSSocket: Socket,
   /** @param {any[]} given  With the option socket, that connection continues without encryption. */
-  connect: (...given) => Object.assign(given[0]?.socket ?? new Socket(), { encrypted: true }).connect(...given),
+  connect: (...given) =>
+    Object.assign(given[0]?.socket ?? new Socket(), { encrypted: true }).connect(...given),
 };

@@ -5,14 +5,25 @@
 
 /** @type {Record<string, string>} */
 export const kinds = {
-  'checkout/sessions': 'checkout.session', subscriptions: 'subscription', invoices: 'invoice', payment_intents: 'payment_intent',
-  charges: 'charge', customers: 'customer', products: 'product', prices: 'price', refunds: 'refund',
+  'checkout/sessions': 'checkout.session',
+  subscriptions: 'subscription',
+  invoices: 'invoice',
+  payment_intents: 'payment_intent',
+  charges: 'charge',
+  customers: 'customer',
+  products: 'product',
+  prices: 'price',
+  refunds: 'refund',
 };
 
 /** @type {Record<string, string>} Stripe refuses to repeat these actions. Each value is the object's new status. */
 const transitions = {
-  'payment_intents/capture': 'succeeded', 'payment_intents/cancel': 'canceled', 'checkout/sessions/expire': 'expired',
-  'invoices/finalize': 'open', 'invoices/pay': 'paid', 'invoices/void': 'void',
+  'payment_intents/capture': 'succeeded',
+  'payment_intents/cancel': 'canceled',
+  'checkout/sessions/expire': 'expired',
+  'invoices/finalize': 'open',
+  'invoices/pay': 'paid',
+  'invoices/void': 'void',
 };
 
 // The id of a created object ends with a serial number, which the test file's routes leave out.
@@ -21,12 +32,15 @@ export const serial_suffix = /_N\d+\b/g;
 /** @param {string} route  a method and a path */
 export function parsed_route(route) {
   const [, method, collection = '', id, action] =
-    /^(\w+) \/v1\/((?:(?:checkout|billing|billing_portal|tax|issuing|identity)\/)?\w+)(?:\/(?!search$)([^/]+)(?:\/(.+))?)?$/.exec(route) ?? [];
+    /^(\w+) \/v1\/((?:(?:checkout|billing|billing_portal|tax|issuing|identity)\/)?\w+)(?:\/(?!search$)([^/]+)(?:\/(.+))?)?$/.exec(
+      route,
+    ) ?? [];
   return { method, collection, id, action, status: transitions[`${collection}/${action}`] };
 }
 
 /** @param {string} collection */
-export const kind_in = (collection) => kinds[collection] ?? collection.replace('/', '.').replace(/s$/, '');
+export const kind_in = (collection) =>
+  kinds[collection] ?? collection.replace('/', '.').replace(/s$/, '');
 
 /**
  * Whether the request only sets fields, so that repeating it changes nothing. An item without an id is
@@ -35,14 +49,23 @@ export const kind_in = (collection) => kinds[collection] ?? collection.replace('
  */
 export function is_plain_update(route, fields) {
   const { method, collection, id, action } = parsed_route(route);
-  const adds = (/** @type {string} */ name) => name.startsWith('add_invoice_items') || (fields[name] === 'now' && !name.startsWith('metadata')) ||
+  const adds = (/** @type {string} */ name) =>
+    name.startsWith('add_invoice_items') ||
+    (fields[name] === 'now' && !name.startsWith('metadata')) ||
     (name.startsWith('items[') && !(`${/^items\[\d+\]/.exec(name)}[id]` in fields));
-  return id !== undefined && !action && (method === 'DELETE' || (collection in kinds && !Object.keys(fields).some(adds)));
+  return (
+    id !== undefined &&
+    !action &&
+    (method === 'DELETE' || (collection in kinds && !Object.keys(fields).some(adds)))
+  );
 }
 
 /** @type {(fields: Fields, state: Record<string, StripeObject>) => StripeObject | undefined} */
 const refunded_charge = ({ charge, payment_intent }, state) =>
-  state[charge] ?? Object.values(state).find((one) => one.object === 'charge' && one.payment_intent === payment_intent);
+  state[charge] ??
+  Object.values(state).find(
+    (one) => one.object === 'charge' && one.payment_intent === payment_intent,
+  );
 
 /**
  * The limit that Stripe puts on such requests, as core/real_code/simulation/service.js enforces it, with the
@@ -57,23 +80,37 @@ export function limit_of(route, fields, state, day) {
     const name = charge?.id ?? fields.charge ?? fields.payment_intent;
     // A test may state the amount on any object of the payment.
     const intent = fields.payment_intent ?? charge?.payment_intent;
-    const amounts = Object.values(state).filter((one) => one === charge || (intent && [one.id, one.payment_intent].includes(intent)))
+    const amounts = Object.values(state)
+      .filter((one) => one === charge || (intent && [one.id, one.payment_intent].includes(intent)))
       .map((one) => one.amount_total ?? one.amount_paid ?? one.amount ?? 0);
     const limit = amounts.length > 0 ? Math.max(...amounts) : Number.MAX_SAFE_INTEGER;
     return {
-      quota: { name, limit, ...fields.amount && { amount: Number(fields.amount) } },
-      error: { code: 'charge_already_refunded', message: `Charge ${name} has already been refunded.` },
+      quota: { name, limit, ...(fields.amount && { amount: Number(fields.amount) }) },
+      error: {
+        code: 'charge_already_refunded',
+        message: `Charge ${name} has already been refunded.`,
+      },
     };
   }
   if (route === 'POST /v1/billing/meter_events' && fields.identifier) {
     const message = `An event already exists with identifier ${fields.identifier}.`;
-    return { quota: { name: `${route} ${fields.identifier} ${day}`, limit: 1 }, error: { message } };
+    return {
+      quota: { name: `${route} ${fields.identifier} ${day}`, limit: 1 },
+      error: { message },
+    };
   }
   if (method === 'DELETE' && !action)
-    return { quota: { name: `${route} ${fields.id}`, limit: 1 }, error: { code: 'resource_missing', message: `No such ${kind_in(collection)}: '${id}'` } };
+    return {
+      quota: { name: `${route} ${fields.id}`, limit: 1 },
+      error: { code: 'resource_missing', message: `No such ${kind_in(collection)}: '${id}'` },
+    };
   const code = collection === 'payment_intents' ? 'payment_intent_unexpected_state' : undefined;
-  return !status ? undefined
-    : { quota: { name: `${route} ${fields.id}`, limit: 1 }, error: { code, message: `The ${kind_in(collection)} ${id} is already ${status}.` } };
+  return !status
+    ? undefined
+    : {
+        quota: { name: `${route} ${fields.id}`, limit: 1 },
+        error: { code, message: `The ${kind_in(collection)} ${id} is already ${status}.` },
+      };
 }
 
 /** @type {(object: StripeObject, fields: Fields, state: Record<string, StripeObject>) => StripeObject} */
@@ -82,11 +119,20 @@ function with_fields(object, fields, state) {
   for (const [name, text] of Object.entries(fields).filter(([one]) => !one.startsWith('expand'))) {
     /** @type {string[]} */
     const path = name.replace(/^((?:line_)?items)\[/, '$1[data][').match(/[^[\]]+/g) ?? [];
-    const parent = path.slice(0, -1).reduce((part, key, i) => part[key] ??= /^\d+$/.test(path[i + 1]) ? [] : {}, result);
-    const is_number = /^(-?[1-9]\d*|0)$/.test(text) && /amount|quantity|_(at|end|days|date|anchor)\b|balance/.test(name);
-    const is_literal = !path.includes('metadata') && (is_number || text === 'true' || text === 'false');
+    const parent = path
+      .slice(0, -1)
+      .reduce((part, key, i) => (part[key] ??= /^\d+$/.test(path[i + 1]) ? [] : {}), result);
+    const is_number =
+      /^(-?[1-9]\d*|0)$/.test(text) &&
+      /amount|quantity|_(at|end|days|date|anchor)\b|balance/.test(name);
+    const is_literal =
+      !path.includes('metadata') && (is_number || text === 'true' || text === 'false');
     const is_price = path[0].endsWith('items') && path.at(-1) === 'price';
-    parent[path[path.length - 1]] = is_price ? state[text] ?? { ...parent.price, id: text } : is_literal ? JSON.parse(text) : text || undefined;
+    parent[path[path.length - 1]] = is_price
+      ? (state[text] ?? { ...parent.price, id: text })
+      : is_literal
+        ? JSON.parse(text)
+        : text || undefined;
   }
   return result;
 }
@@ -104,11 +150,22 @@ export function apply_request(state, route, fields, { serial, created, stated })
   const object = kind_in(collection);
   if (id_in_path === undefined) {
     // An id that the test already has keeps its meaning, so that events and rows can refer to it.
-    const id = fields.id ?? (stated?.id in state ? stated.id : `${stated?.id ?? object.replace(/\W/g, '_')}_N${serial}`);
+    const id =
+      fields.id ??
+      (stated?.id in state ? stated.id : `${stated?.id ?? object.replace(/\W/g, '_')}_N${serial}`);
     const charge = object === 'refund' && refunded_charge(fields, state);
     const usual = {
-      object, created, livemode: false, metadata: {}, ...object === 'subscription' && { status: 'active' },
-      ...charge && { status: 'succeeded', charge: charge.id, payment_intent: charge.payment_intent, amount: charge.amount - charge.amount_refunded },
+      object,
+      created,
+      livemode: false,
+      metadata: {},
+      ...(object === 'subscription' && { status: 'active' }),
+      ...(charge && {
+        status: 'succeeded',
+        charge: charge.id,
+        payment_intent: charge.payment_intent,
+        amount: charge.amount - charge.amount_refunded,
+      }),
     };
     state[id] = { ...with_fields({ ...usual, ...state[id] }, fields, state), ...stated, id };
     if (charge) {
@@ -119,8 +176,15 @@ export function apply_request(state, route, fields, { serial, created, stated })
   }
   const id = fields.id ?? id_in_path;
   if (!state[id]) return undefined;
-  if (method === 'DELETE' && !action) state[id] = object === 'subscription' ? { ...state[id], status: 'canceled' } : { id, object, deleted: true };
+  if (method === 'DELETE' && !action)
+    state[id] =
+      object === 'subscription'
+        ? { ...state[id], status: 'canceled' }
+        : { id, object, deleted: true };
   else if (status) state[id] = { ...state[id], status };
-  else state[id] = is_plain_update(route, fields) ? with_fields(state[id], fields, state) : { ...state[id], _unknown: route };
+  else
+    state[id] = is_plain_update(route, fields)
+      ? with_fields(state[id], fields, state)
+      : { ...state[id], _unknown: route };
   return state[id];
 }

@@ -5,7 +5,15 @@ import { SourceMap } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { with_call_sites } from './call_sites.mjs';
 import { is_for_deno, map_deno_imports } from './deno_imports.mjs';
-import { files_read, folders_above, InputError, is_file, read_source, relative_path, throw_build_error } from './input.mjs';
+import {
+  files_read,
+  folders_above,
+  InputError,
+  is_file,
+  read_source,
+  relative_path,
+  throw_build_error,
+} from './input.mjs';
 import { generated, is_library, provide_platform, replace_modules, runtime } from './modules.mjs';
 import { provide_prisma } from './prisma_modules.mjs';
 import { adapt_redis_clients } from './redis_clients.mjs';
@@ -37,7 +45,12 @@ import { database_of } from '../process/databases.js';
 /** @param {string} path */
 const package_of = (path) => /^.*node_modules\/((@[^/]+\/)?[^/]+)/.exec(path)?.[1];
 
-const client_packages = { supabase: /^@supabase\/(supabase|postgrest)-js$/, sql: /^(pg|postgres|@neondatabase\/serverless)$/, redis: /^(ioredis|@redis\/client|@upstash\/redis)$/, stripe: /^stripe$/ };
+const client_packages = {
+  supabase: /^@supabase\/(supabase|postgrest)-js$/,
+  sql: /^(pg|postgres|@neondatabase\/serverless)$/,
+  redis: /^(ioredis|@redis\/client|@upstash\/redis)$/,
+  stripe: /^stripe$/,
+};
 
 /**
  * Outside the design's own interpreter, the parts of a test file are only placeholders.
@@ -46,9 +59,13 @@ const client_packages = { supabase: /^@supabase\/(supabase|postgrest)-js$/, sql:
 export const test_file_plugin = (api) => ({
   name: 'test file',
   setup(/** @type {any} */ build) {
-    const parts = 'const any = new Proxy(function () {}, { get: (f, name) => name === "prototype" ? f[name] : any, apply: () => any });' +
+    const parts =
+      'const any = new Proxy(function () {}, { get: (f, name) => name === "prototype" ? f[name] : any, apply: () => any });' +
       'module.exports = Object.create(any);';
-    build.onResolve({ filter: /^netsplit\/(app|parts)$/ }, (/** @type {any} */ { path }) => ({ path, namespace: 'netsplit' }));
+    build.onResolve({ filter: /^netsplit\/(app|parts)$/ }, (/** @type {any} */ { path }) => ({
+      path,
+      namespace: 'netsplit',
+    }));
     build.onLoad({ filter: /app/, namespace: 'netsplit' }, () => api);
     build.onLoad({ filter: /parts/, namespace: 'netsplit' }, () => ({ contents: parts }));
   },
@@ -60,8 +77,11 @@ function route_entry(route, root) {
   const manifest = join(root, 'package.json');
   if (/[/\\]route\.\w+$/.test(route) && /[/\\]app[/\\]/.test(route)) return `{ ${members} }`;
   members.push('may_be_for_node: true');
-  const may_use_express = /["']express["']/.test(read_source(route) + (is_file(manifest) ? read_source(manifest) : ''));
-  if (may_use_express && !is_for_deno(route) && !/[/\\]pages[/\\]api[/\\]/.test(route)) members.push(`express: () => require(${JSON.stringify(`netsplit:express:${route}`)})`);
+  const may_use_express = /["']express["']/.test(
+    read_source(route) + (is_file(manifest) ? read_source(manifest) : ''),
+  );
+  if (may_use_express && !is_for_deno(route) && !/[/\\]pages[/\\]api[/\\]/.test(route))
+    members.push(`express: () => require(${JSON.stringify(`netsplit:express:${route}`)})`);
   return `{ ${members} }`;
 }
 
@@ -70,7 +90,11 @@ function provide_project(build, { root, routes, test_file }) {
   build.onResolve({ filter: /^netsplit:/ }, async (/** @type {any} */ { path, kind }) => {
     const [name, route] = path.slice('netsplit:'.length).split(/:(.*)/);
     if (name === 'test' && test_file) return { path: test_file };
-    if (name === 'routes') return { ...generated(`export const routes = [${routes.map((one) => route_entry(one, root))}];`), path: 'routes' };
+    if (name === 'routes')
+      return {
+        ...generated(`export const routes = [${routes.map((one) => route_entry(one, root))}];`),
+        path: 'routes',
+      };
     if (name !== 'express') return generated('module.exports = netsplitRunner.data;');
     const found = await build.resolve('express', { kind, resolveDir: dirname(route) });
     return found.errors.length === 0 ? found : generated('module.exports = undefined;');
@@ -110,8 +134,13 @@ function own_lines_of(lines, map, files) {
 
 /** @type {(failure: any) => string[]} A package may require others that only some projects install. */
 const optional_packages = ({ errors = [] }) =>
-  errors.flatMap((/** @type {any} */ { text, location }) =>
-    (location?.file.includes('node_modules/') && /\b(require|import)\(/.test(location.lineText) && /^Could not resolve "(.*)"$/.exec(text)?.[1]) || []);
+  errors.flatMap(
+    (/** @type {any} */ { text, location }) =>
+      (location?.file.includes('node_modules/') &&
+        /\b(require|import)\(/.test(location.lineText) &&
+        /^Could not resolve "(.*)"$/.exec(text)?.[1]) ||
+      [],
+  );
 
 /** @type {(tools: import('./tools.mjs').Tools, project: Project, absent?: string[]) => Promise<Bundle>} */
 export async function bundle_project(tools, project, absent = []) {
@@ -119,7 +148,11 @@ export async function bundle_project(tools, project, absent = []) {
   /** @type {Set<string>} */
   const used = new Set();
   // esbuild reads these itself.
-  const settings = routes.flatMap(folders_above).flatMap((folder) => ['package.json', 'tsconfig.json', 'jsconfig.json'].map((name) => join(folder, name)));
+  const settings = routes
+    .flatMap(folders_above)
+    .flatMap((folder) =>
+      ['package.json', 'tsconfig.json', 'jsconfig.json'].map((name) => join(folder, name)),
+    );
   for (const file of settings.filter(is_file)) files_read.add(file);
   /** @type {Set<string>} */
   const clients = new Set();
@@ -131,32 +164,73 @@ export async function bundle_project(tools, project, absent = []) {
     provide_project(build, project);
     if (replaced.length > 0) replace_modules(build, project, used, assumptions);
     if (routes.some(is_for_deno)) map_deno_imports(build, routes[0]);
-    if (project.skipped) build.onResolve({ filter: project.skipped }, (/** @type {any} */ { path }) => ({ path, external: true }));
+    if (project.skipped)
+      build.onResolve({ filter: project.skipped }, (/** @type {any} */ { path }) => ({
+        path,
+        external: true,
+      }));
     provide_prisma(build, tools, project.prisma_schema, clients);
     provide_platform(build, tools, absent);
     adapt_redis_clients(build);
     load_own_files(build, tools, project, own_files);
   };
   // Only this format allows a module to await at its top level.
-  const built = await tools.esbuild.build({
-    stdin: { contents: 'import * as process from "./process.js"; netsplitExport(process);', resolveDir: runtime },
-    absWorkingDir: root, outfile: 'process.js', bundle: true, write: false, metafile: true, logLevel: 'silent',
-    format: 'esm', target: 'es2022', jsx: 'automatic', legalComments: 'none', banner: { js: '"use strict"; let netsplitEntry; const netsplitExport = (entry) => netsplitEntry = entry;' }, footer: { js: 'return netsplitEntry;' },
-    platform: 'neutral', mainFields: ['main', 'module'], conditions: ['node'], sourcemap: 'external', sourcesContent: false,
-    define: { 'import.meta': '{ "url": "file:///index.js", "dirname": "/", "main": true }' }, loader: { '.css': 'empty', '.node': 'empty' },
-    plugins: [test_file_plugin({ contents: 'export * from "./replacements.js";', resolveDir: runtime }), { name: 'project', setup }],
-  }).catch((/** @type {unknown} */ failure) => failure);
+  const built = await tools.esbuild
+    .build({
+      stdin: {
+        contents: 'import * as process from "./process.js"; netsplitExport(process);',
+        resolveDir: runtime,
+      },
+      absWorkingDir: root,
+      outfile: 'process.js',
+      bundle: true,
+      write: false,
+      metafile: true,
+      logLevel: 'silent',
+      format: 'esm',
+      target: 'es2022',
+      jsx: 'automatic',
+      legalComments: 'none',
+      banner: {
+        js: '"use strict"; let netsplitEntry; const netsplitExport = (entry) => netsplitEntry = entry;',
+      },
+      footer: { js: 'return netsplitEntry;' },
+      platform: 'neutral',
+      mainFields: ['main', 'module'],
+      conditions: ['node'],
+      sourcemap: 'external',
+      sourcesContent: false,
+      define: { 'import.meta': '{ "url": "file:///index.js", "dirname": "/", "main": true }' },
+      loader: { '.css': 'empty', '.node': 'empty' },
+      plugins: [
+        test_file_plugin({ contents: 'export * from "./replacements.js";', resolveDir: runtime }),
+        { name: 'project', setup },
+      ],
+    })
+    .catch((/** @type {unknown} */ failure) => failure);
   if (built instanceof Error) {
     const optional = optional_packages(built).filter((name) => !absent.includes(name));
-    return optional.length > 0 ? bundle_project(tools, project, [...absent, ...optional]) : throw_build_error(built, root);
+    return optional.length > 0
+      ? bundle_project(tools, project, [...absent, ...optional])
+      : throw_build_error(built, root);
   }
-  const { outputFiles: [map, code], metafile } = built;
+  const {
+    outputFiles: [map, code],
+    metafile,
+  } = built;
   const unused = replaced.find((name) => !used.has(name));
   if (unused !== undefined)
-    throw new InputError(`${relative_path('', test_file ?? '')}: replace lists "${unused}", which the handler does not import`);
+    throw new InputError(
+      `${relative_path('', test_file ?? '')}: replace lists "${unused}", which the handler does not import`,
+    );
 
   const inputs = Object.entries(/** @type {Record<string, any>} */ (metafile.inputs));
-  const own = inputs.filter(([name]) => !/^(\w{2,}:|<)/.test(name) && !is_library(resolve(root, name)) && resolve(root, name) !== test_file);
+  const own = inputs.filter(
+    ([name]) =>
+      !/^(\w{2,}:|<)/.test(name) &&
+      !is_library(resolve(root, name)) &&
+      resolve(root, name) !== test_file,
+  );
   const packages = new Map();
   for (const [name, { imports }] of own) {
     for (const { path } of imports.filter((/** @type {any} */ one) => one.external))
@@ -165,15 +239,28 @@ export async function bundle_project(tools, project, absent = []) {
   /** @type {string[]} */
   const lines = code.text.split('\n');
   /** @type {any[]} */
-  const package_lines = lines.flatMap((line, i) =>
-    line.startsWith('// ') ? [[i + 1, package_of(line) ?? '']] : []).filter((/** @type {any[]} */ [, name], /** @type {number} */ i, /** @type {any[]} */ all) => name !== all[i - 1]?.[1]);
+  const package_lines = lines
+    .flatMap((line, i) => (line.startsWith('// ') ? [[i + 1, package_of(line) ?? '']] : []))
+    .filter(
+      (/** @type {any[]} */ [, name], /** @type {number} */ i, /** @type {any[]} */ all) =>
+        name !== all[i - 1]?.[1],
+    );
   for (const [name] of inputs) {
-    for (const [client, pattern] of Object.entries(client_packages)) if (pattern.test(package_of(name) ?? '')) clients.add(client);
+    for (const [client, pattern] of Object.entries(client_packages))
+      if (pattern.test(package_of(name) ?? '')) clients.add(client);
   }
   return {
-    code: code.text, own_files: own_files.sort((a, b) => (a.name < b.name ? -1 : 1)), packages, clients, package_lines,
+    code: code.text,
+    own_files: own_files.sort((a, b) => (a.name < b.name ? -1 : 1)),
+    packages,
+    clients,
+    package_lines,
     own_lines: own_lines_of(lines, JSON.parse(map.text), own_files),
-    databases: own.flatMap(([, { imports }]) => imports.map((/** @type {any} */ one) => one.original ?? one.path)).filter(database_of),
+    databases: own
+      .flatMap(([, { imports }]) =>
+        imports.map((/** @type {any} */ one) => one.original ?? one.path),
+      )
+      .filter(database_of),
     assumptions: [...new Set(assumptions)].sort(),
   };
 }

@@ -11,8 +11,15 @@
 
 /** @type {(tools: import('./tools.mjs').Tools, path: string, source: string) => Node | undefined} */
 export function syntax_tree(tools, path, source) {
-  const plugins = /\.[cm]?ts$/.test(path) ? ['typescript'] : ['jsx', ...(path.endsWith('.tsx') ? ['typescript'] : [])];
-  const options = { sourceType: 'unambiguous', errorRecovery: true, tokens: true, plugins: [...plugins, 'decorators-legacy'] };
+  const plugins = /\.[cm]?ts$/.test(path)
+    ? ['typescript']
+    : ['jsx', ...(path.endsWith('.tsx') ? ['typescript'] : [])];
+  const options = {
+    sourceType: 'unambiguous',
+    errorRecovery: true,
+    tokens: true,
+    plugins: [...plugins, 'decorators-legacy'],
+  };
   try {
     return tools.require('@babel/parser').parse(source, options);
   } catch {
@@ -34,7 +41,9 @@ export function walk(node, visit) {
 /** @param {Node} node */
 const is_call = ({ type, callee }) =>
   type === 'TaggedTemplateExpression' ||
-  (type.endsWith('CallExpression') && !['Super', 'Import'].includes(callee.type) && !['require', 'eval'].includes(callee.name));
+  (type.endsWith('CallExpression') &&
+    !['Super', 'Import'].includes(callee.type) &&
+    !['require', 'eval'].includes(callee.name));
 
 /** @type {(node: Node) => Node | undefined} The previous link of a chain. */
 function link_before(node) {
@@ -66,9 +75,15 @@ export function with_call_sites(tools, name, source) {
   const chains = [];
   const visited = new Set();
   /** @type {Map<number, Node>} */
-  const token_after = new Map(tree?.tokens.map((/** @type {Node} */ one, /** @type {number} */ i) => [one.end, tree.tokens[i + 1]]));
+  const token_after = new Map(
+    tree?.tokens.map((/** @type {Node} */ one, /** @type {number} */ i) => [
+      one.end,
+      tree.tokens[i + 1],
+    ]),
+  );
   const line_offsets = [0];
-  for (const line of source.split('\n')) line_offsets.push(line_offsets[line_offsets.length - 1] + Buffer.byteLength(line) + 1);
+  for (const line of source.split('\n'))
+    line_offsets.push(line_offsets[line_offsets.length - 1] + Buffer.byteLength(line) + 1);
 
   /** @type {(end: Node, parent: Node) => void} */
   function mark_chain(end, parent) {
@@ -82,8 +97,14 @@ export function with_call_sites(tools, name, source) {
     const main = calls.find((call) => call.arguments?.length !== 0) ?? calls[calls.length - 1];
     const callee = /** @type {Node} */ (link_before(main));
     const { start, loc } = /** @type {Node} */ (token_after.get(callee.end));
-    const offset = line_offsets[loc.start.line - 1] + Buffer.byteLength(source.slice(start - loc.start.column, start));
-    chains.push({ offset, callee: callee_text(callee), is_awaited: parent.type === 'AwaitExpression' });
+    const offset =
+      line_offsets[loc.start.line - 1] +
+      Buffer.byteLength(source.slice(start - loc.start.column, start));
+    chains.push({
+      offset,
+      callee: callee_text(callee),
+      is_awaited: parent.type === 'AwaitExpression',
+    });
     const mark = JSON.stringify([name, loc.start.line, offset, callee_text(callee)]);
     // The last argument runs just before the call, and adds nothing to the list.
     for (const call of calls.filter((one) => one.arguments)) {
@@ -96,12 +117,15 @@ export function with_call_sites(tools, name, source) {
 
   if (tree) {
     walk(tree, (node, parent) => {
-      if (node.type === 'CatchClause' && node.param?.name) insertions.push([node.body.start + 1, `netsplitCaught(${node.param.name});`]);
+      if (node.type === 'CatchClause' && node.param?.name)
+        insertions.push([node.body.start + 1, `netsplitCaught(${node.param.name});`]);
       else if (!visited.has(node)) mark_chain(node, parent);
     });
   }
   // At one position, an inner chain must end before an outer call gets its last argument.
   insertions.sort((a, b) => a[0] - b[0] || Number(b[1] === ')') - Number(a[1] === ')'));
-  const pieces = insertions.map(([position, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, position) + text);
+  const pieces = insertions.map(
+    ([position, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, position) + text,
+  );
   return { code: pieces.join('') + source.slice(insertions.at(-1)?.[0] ?? 0), chains };
 }

@@ -21,7 +21,11 @@ export const relative_path = (folder, path) => relative(folder, path).split(sep)
  */
 export function read_source(path) {
   files_read.add(resolve(path));
-  return readFileSync(path, 'utf8').replace(/^\uFEFF/, '').replaceAll('\r\n', '\n').replace(/[^\n\t\P{Cc}]/gu, ' ').replace(/^\/\/# /gm, '//  ');
+  return readFileSync(path, 'utf8')
+    .replace(/^\uFEFF/, '')
+    .replaceAll('\r\n', '\n')
+    .replace(/[^\n\t\P{Cc}]/gu, ' ')
+    .replace(/^\/\/# /gm, '//  ');
 }
 
 /**
@@ -34,8 +38,10 @@ export function folders_above(file) {
 }
 
 /** @type {(file: string) => string} A function for Deno may have no package.json. */
-export const project_root = (file) => folders_above(file).find((folder) => is_file(join(folder, 'package.json')))
-  ?? folders_above(file).find((folder) => existsSync(join(folder, 'supabase'))) ?? dirname(resolve(file));
+export const project_root = (file) =>
+  folders_above(file).find((folder) => is_file(join(folder, 'package.json'))) ??
+  folders_above(file).find((folder) => existsSync(join(folder, 'supabase'))) ??
+  dirname(resolve(file));
 
 /**
  * Rethrows the failure of a build as its first error.
@@ -46,15 +52,21 @@ export const project_root = (file) => folders_above(file).find((folder) => is_fi
 export function throw_build_error(failure, folder = '') {
   if (!failure.errors?.length) throw failure;
   const { location, text } = failure.errors[0];
-  const place = location ? `${relative_path('', resolve(folder, location.file))}:${location.line}: ` : '';
+  const place = location
+    ? `${relative_path('', resolve(folder, location.file))}:${location.line}: `
+    : '';
   const missing = /^Could not resolve (".*")$/.exec(text)?.[1];
-  throw new InputError(place + (missing
-    ? `cannot find the module ${missing}: install the project's packages with "npm install", or list it under replace in the test file`
-    : text));
+  throw new InputError(
+    place +
+      (missing
+        ? `cannot find the module ${missing}: install the project's packages with "npm install", or list it under replace in the test file`
+        : text),
+  );
 }
 
 /** @type {(what: string, given: object, known: string[]) => void} */
 export function check_keys(what, given, known) {
   const unknown = Object.keys(given).find((key) => !known.includes(key));
-  if (unknown !== undefined) throw new InputError(`${what} has no "${unknown}": expected one of ${known.join(', ')}`);
+  if (unknown !== undefined)
+    throw new InputError(`${what} has no "${unknown}": expected one of ${known.join(', ')}`);
 }

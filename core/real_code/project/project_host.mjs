@@ -69,22 +69,34 @@ export class ProjectHost {
 
   /** @param {object} data  the module "netsplit:data" */
   configure(data) {
-    this.process.configure(data, (statement) => this.#in_turn('postgres', async () => this.#postgres?.describe(statement)));
+    this.process.configure(data, (statement) =>
+      this.#in_turn('postgres', async () => this.#postgres?.describe(statement)),
+    );
   }
 
   /** @type {<T>(program: string, task: () => Promise<T>) => Promise<T>} The programs run side by side. */
   #in_turn(program, task) {
     const result = (this.#queues.get(program) ?? Promise.resolve()).then(task);
-    this.#queues.set(program, result.catch(() => {}));
+    this.#queues.set(
+      program,
+      result.catch(() => {}),
+    );
     return result;
   }
 
   /** @param {Record<string, any>[]} events */
   async #commands_after(events) {
     const texts = events.map(({ result, ...event }) =>
-      JSON.stringify({ ...event, result: result?._payload ? this.contents.get(result._payload) : result }));
+      JSON.stringify({
+        ...event,
+        result: result?._payload ? this.contents.get(result._payload) : result,
+      }),
+    );
     return (await this.process.respond(texts)).map(({ payload, ...command }) =>
-      payload ? { ...command, fields: { ...command.fields, _payload: this.contents.add(payload) } } : command);
+      payload
+        ? { ...command, fields: { ...command.fields, _payload: this.contents.add(payload) } }
+        : command,
+    );
   }
 
   /** @type {(program: string, question: any) => Promise<any>} */
@@ -93,10 +105,14 @@ export class ProjectHost {
     /** @type {NodeJS.Timeout | undefined} */
     let timer;
     const timeout = new Promise((resolve, reject) => {
-      const error = () => new InputError(`a statement has run for ${answer_s_max} s; look for an endless loop`);
+      const error = () =>
+        new InputError(`a statement has run for ${answer_s_max} s; look for an endless loop`);
       timer = setTimeout(() => reject(error()), 1000 * answer_s_max);
     });
     const server = program === 'redis' ? this.#redis : this.#postgres;
-    return Promise.race([this.#in_turn(program, async () => server?.answer(question)), timeout]).finally(() => clearTimeout(timer));
+    return Promise.race([
+      this.#in_turn(program, async () => server?.answer(question)),
+      timeout,
+    ]).finally(() => clearTimeout(timer));
   }
 }

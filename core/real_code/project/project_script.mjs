@@ -7,10 +7,22 @@ import { hash_of } from '../servers/contents.mjs';
 import { start_postgres } from '../servers/postgres_server.mjs';
 import { event_order } from '../test_file/event_order.mjs';
 import { stripe_history } from '../test_file/stripe_model.mjs';
-import { check_options, clock_offset_ms, options_in, targets_of } from '../test_file/test_options.mjs';
+import {
+  check_options,
+  clock_offset_ms,
+  options_in,
+  targets_of,
+} from '../test_file/test_options.mjs';
 import { bundle_project } from './bundle.mjs';
 import { is_for_deno } from './deno_imports.mjs';
-import { files_read, InputError, is_file, project_root, read_source, relative_path } from './input.mjs';
+import {
+  files_read,
+  InputError,
+  is_file,
+  project_root,
+  read_source,
+  relative_path,
+} from './input.mjs';
 import { prisma_assets } from './prisma_modules.mjs';
 import { read_prisma_schema } from './prisma_schema.mjs';
 import { ProjectHost } from './project_host.mjs';
@@ -34,11 +46,20 @@ async function in_file(file, read) {
 }
 
 /** @type {(design: string, title: string) => string} */
-const with_title = (design, title) => /\bexport const title\b/.test(design) ? design
-  : design.replace(/\n\/\/# file: |$/, (end) => `\nexport const title = ${JSON.stringify(title.slice(-80))};${end}`);
+const with_title = (design, title) =>
+  /\bexport const title\b/.test(design)
+    ? design
+    : design.replace(
+        /\n\/\/# file: |$/,
+        (end) => `\nexport const title = ${JSON.stringify(title.slice(-80))};${end}`,
+      );
 
 /** @param {unknown} value */
-const json_line = (value) => JSON.stringify(value).replace(/[\p{Cc}\u2028\u2029]/gu, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
+const json_line = (value) =>
+  JSON.stringify(value).replace(
+    /[\p{Cc}\u2028\u2029]/gu,
+    (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 
 /** @type {(script: string, bundle: Bundle) => { text: string, file_offsets: Record<string, number> }} */
 function with_sources(script, { own_files }) {
@@ -58,49 +79,84 @@ function is_query(callee, { clients }, prisma) {
   const [method, owner] = callee.split('.').reverse();
   if (prisma?.models.some(({ client_name }) => client_name === owner))
     return /^(find|create|update|upsert|delete|count|aggregate|groupBy)/.test(method);
-  if (/^(from|rpc)$/.test(method)) return clients.has('supabase') && !/^(Buffer|Array|storage)$/.test(owner);
+  if (/^(from|rpc)$/.test(method))
+    return clients.has('supabase') && !/^(Buffer|Array|storage)$/.test(owner);
   return clients.has('sql') && /^(query|sql)$/.test(method);
 }
 
 /** @type {(tools: Tools, file: string, design: string) => Promise<{ script: string, host: ProjectHost }>} */
 export async function open_project(tools, file, design) {
   if (process.platform === 'win32')
-    throw new InputError(`${file}: tests of real code need Linux or macOS; on Windows, run Netsplit in WSL`);
+    throw new InputError(
+      `${file}: tests of real code need Linux or macOS; on Windows, run Netsplit in WSL`,
+    );
   // The server takes longer to start than the bundle to build, and most handlers need it.
   const starting = start_postgres(tools);
   starting.catch(() => {});
   const options = await options_in(tools, file);
-  const { routes, targets } = await in_file(file, () => (check_options(options), targets_of(options, file)));
+  const { routes, targets } = await in_file(
+    file,
+    () => (check_options(options), targets_of(options, file)),
+  );
   const root = project_root(routes[0]);
   const paths = [options.schema ?? []].flat().map((one) => resolve(dirname(file), one));
   const path = paths.length > 1 ? paths : paths[0];
   const found_schema = read_prisma_schema(tools, root, paths[0], options.assumePostgres);
   const is_from_stripe = options.events?.[0].body === undefined && !options.requests;
-  const stripe = await in_file(file, () => stripe_history(is_from_stripe ? options.events : [], options.objects));
+  const stripe = await in_file(file, () =>
+    stripe_history(is_from_stripe ? options.events : [], options.objects),
+  );
   const replaced = Object.keys(options.replace ?? {});
-  const bundle = await bundle_project(tools, { root, routes, prisma_schema: found_schema, test_file: resolve(file), replaced });
+  const bundle = await bundle_project(tools, {
+    root,
+    routes,
+    prisma_schema: found_schema,
+    test_file: resolve(file),
+    replaced,
+  });
   const { clients } = bundle;
   const prisma_schema = clients.has('prisma') ? found_schema : null;
   if (prisma_schema && prisma_schema.provider !== 'postgresql' && !options.assumePostgres) {
-    throw new InputError(`${file}: the schema is for ${prisma_schema.provider}, but Netsplit runs only PostgreSQL: ` +
-      'to test the handler as if it used PostgreSQL, set assumePostgres: true');
+    throw new InputError(
+      `${file}: the schema is for ${prisma_schema.provider}, but Netsplit runs only PostgreSQL: ` +
+        'to test the handler as if it used PostgreSQL, set assumePostgres: true',
+    );
   }
-  const { text, file_offsets } = with_sources(with_title(design, relative_path(root, routes[0])), bundle);
+  const { text, file_offsets } = with_sources(
+    with_title(design, relative_path(root, routes[0])),
+    bundle,
+  );
   const secrets = secrets_in(text, options.env ?? {});
   /** @type {<T>(value: T) => T} */
   const masked = (value) => JSON.parse(masked_script(JSON.stringify(value), secrets));
-  const host = new ProjectHost(masked_script(bundle.code, secrets), prisma_schema ? prisma_assets(tools) : {});
+  const host = new ProjectHost(
+    masked_script(bundle.code, secrets),
+    prisma_schema ? prisma_assets(tools) : {},
+  );
 
   const own_code = bundle.own_files.map(({ source }) => source).join('\n');
   const uses_supabase = clients.has('supabase') || own_code.includes('/rest/v1');
   const users = (options.requests ?? []).flatMap((/** @type {any} */ { user }) => user?.id ?? []);
-  const database = { route: routes[0], path, prisma_schema, uses_supabase, users, rows: masked(options.rows ?? {}) };
+  const database = {
+    route: routes[0],
+    path,
+    prisma_schema,
+    uses_supabase,
+    users,
+    rows: masked(options.rows ?? {}),
+  };
   const uses_postgres = uses_supabase || clients.has('prisma') || clients.has('sql');
-  if (!uses_postgres) starting.then((server) => server.stop(), () => {});
-  const [postgres, redis] = await in_file(file, () => Promise.all([
-    uses_postgres ? starting.then((server) => host.add_postgres(tools, server, database)) : null,
-    clients.has('redis') ? host.add_redis(masked(options.redis ?? {})) : null,
-  ]));
+  if (!uses_postgres)
+    starting.then(
+      (server) => server.stop(),
+      () => {},
+    );
+  const [postgres, redis] = await in_file(file, () =>
+    Promise.all([
+      uses_postgres ? starting.then((server) => host.add_postgres(tools, server, database)) : null,
+      clients.has('redis') ? host.add_redis(masked(options.redis ?? {})) : null,
+    ]),
+  );
   host.configure({
     ...masked({ targets, stripe }),
     file_offsets,
@@ -109,7 +165,9 @@ export async function open_project(tools, file, design) {
     clock_offset_ms: clock_offset_ms(options),
     catalog: postgres?.catalog,
     postgres_version: postgres?.version,
-    postgres_settings: options.isolation ? { default_transaction_isolation: options.isolation.replace('snapshot', 'repeatable read') } : {},
+    postgres_settings: options.isolation
+      ? { default_transaction_isolation: options.isolation.replace('snapshot', 'repeatable read') }
+      : {},
     uses_redis: redis !== null,
     uses_deno: routes.some(is_for_deno),
   });
@@ -122,25 +180,51 @@ export async function open_project(tools, file, design) {
   const has_stripe = is_from_stripe || clients.has('stripe') || own_code.includes('api.stripe.com');
   const has_hosts = Object.keys(options.responses ?? {}).some((route) => route.includes('://'));
   const project = {
-    targets: targets.map(({ callee, label, repeats }, i) => ({ callee, label, repeats, created: stripe.events[i]?.created, ...order[i] })),
+    targets: targets.map(({ callee, label, repeats }, i) => ({
+      callee,
+      label,
+      repeats,
+      created: stripe.events[i]?.created,
+      ...order[i],
+    })),
     is_from_stripe,
     stripe: has_stripe ? stripe.summaries : null,
     postgres: postgres?.initial,
     real_redis: redis,
     has_services: replaced.length > 0 || has_hosts,
     has_http_calls: has_stripe || has_hosts,
-    store: [...['prisma', 'supabase', 'sql', 'redis'].filter((name) => clients.has(name)), 'process'][0],
+    store: [
+      ...['prisma', 'supabase', 'sql', 'redis'].filter((name) => clients.has(name)),
+      'process',
+    ][0],
     // Prisma changes such a column with every write, even with one that changes nothing else.
     updateTimes: (prisma_schema?.models ?? []).flatMap((model) =>
-      model.fields.filter((field) => field.is_updated_at).map((field) => `${model.name}.${field.name}`)),
+      model.fields
+        .filter((field) => field.is_updated_at)
+        .map((field) => `${model.name}.${field.name}`),
+    ),
     assumptions: [...bundle.assumptions, ...(postgres?.assumptions ?? [])],
     has_masks: secrets.length > 0,
     reads_clock: /\bnew Date\(\)|\bDate\.now\(/.test(own_code),
-    calls: bundle.own_files.flatMap(({ name, chains }) =>
-      chains.filter(({ callee, is_awaited }) => is_awaited && is_query(callee, bundle, prisma_schema)).map(({ offset }) => file_offsets[name] + offset),
-    ).sort((a, b) => a - b),
+    calls: bundle.own_files
+      .flatMap(({ name, chains }) =>
+        chains
+          .filter(({ callee, is_awaited }) => is_awaited && is_query(callee, bundle, prisma_schema))
+          .map(({ offset }) => file_offsets[name] + offset),
+      )
+      .sort((a, b) => a - b),
   };
   // The command line memoises answers under this id, so it covers all that they depend on.
-  const id = hash_of([bundle.code, options, [...files_read].filter(is_file).sort().map(read_source)]);
-  return { host, script: masked_script(`${text}\n//# project: ${json_line(project)}\n//# answers: ${id}\n`, secrets) };
+  const id = hash_of([
+    bundle.code,
+    options,
+    [...files_read].filter(is_file).sort().map(read_source),
+  ]);
+  return {
+    host,
+    script: masked_script(
+      `${text}\n//# project: ${json_line(project)}\n//# answers: ${id}\n`,
+      secrets,
+    ),
+  };
 }

@@ -24,15 +24,22 @@ function installed_version(folder, name) {
  * @returns {Tools}
  */
 export function find_tools(file, settings, needed) {
-  const wanted = Object.entries(read_json(new URL('../package.json', import.meta.url)).dependencies);
+  const wanted = Object.entries(
+    read_json(new URL('../package.json', import.meta.url)).dependencies,
+  );
   const project = project_root(file);
   const own = resolve(process.env.NETSPLIT_TOOLS || join(settings || project, 'tools'));
-  const folder = [own, join(project, 'node_modules', 'netsplit'), project].find((one) => needed === 'esbuild'
-    ? installed_version(one, 'esbuild') : wanted.every(([name, version]) => installed_version(one, name) === version));
+  const folder = [own, join(project, 'node_modules', 'netsplit'), project].find((one) =>
+    needed === 'esbuild'
+      ? installed_version(one, 'esbuild')
+      : wanted.every(([name, version]) => installed_version(one, name) === version),
+  );
   if (folder === undefined) {
     const packages = wanted.map(([name, version]) => `${name}@${version}`).join(' ');
-    throw new InputError(`${file}: TypeScript and projects need esbuild and some libraries; install them once with: ` +
-      `npm install --ignore-scripts --prefix "${own}" ${packages}`);
+    throw new InputError(
+      `${file}: TypeScript and projects need esbuild and some libraries; install them once with: ` +
+        `npm install --ignore-scripts --prefix "${own}" ${packages}`,
+    );
   }
   const require = createRequire(join(folder, 'index.js'));
   return { folder, require, esbuild: require('esbuild') };

@@ -52,7 +52,15 @@ const pauses_max = 30;
 const sees_others =
   /repeatable\s+read|serializable|skip\s+locked|nowait|pg_try_|pg_locks|pg_stat_/i;
 /** @type {Omit<Session, 'slot'>} */
-const new_session = { history: '', status: 'idle', text: '', kinds: [], tables: [], pauses: 0, earliest_ms: 0 };
+const new_session = {
+  history: '',
+  status: 'idle',
+  text: '',
+  kinds: [],
+  tables: [],
+  pauses: 0,
+  earliest_ms: 0,
+};
 
 /** @param {Session} session */
 const key_of = ({ history, wait, status }) => `${history} ${wait} ${status}`;
@@ -183,7 +191,8 @@ export class PostgresSteps {
     const operation = { slot: session.slot, kind, skips_pauses: session.pauses >= pauses_max };
     if (kind === 'start') session.earliest_ms = data.clock_ms + 1;
     let { path } = state;
-    if (inputs && kind === 'resume') path = with_inputs(path, operation, later_inputs(inputs, session));
+    if (inputs && kind === 'resume')
+      path = with_inputs(path, operation, later_inputs(inputs, session));
     if (statement && inputs && kind === 'start') {
       operation.inputs = later_inputs(inputs, session);
       operation.statement = this.#effects.adapted(statement);

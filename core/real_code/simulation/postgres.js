@@ -1,8 +1,8 @@
 // The node for a real PostgreSQL. Its data and its sessions are hashes, and each of its steps is a
 // question to core/real_code/servers/postgres_steps.mjs. The node decides when a session continues.
-import { Part } from "netsplit/parts/part.js";
-import { with_replaced_words } from "../comparison/app_outcome.js";
-import { ask, withhold_proof } from "./recorded.js";
+import { Part } from 'netsplit/parts/part.js';
+import { with_replaced_words } from '../comparison/app_outcome.js';
+import { ask, withhold_proof } from './recorded.js';
 
 /** @typedef {{ name: string, status: "idle" | "paused" | "waiting" | "ready" }} Session */
 /**
@@ -15,10 +15,10 @@ import { ask, withhold_proof } from "./recorded.js";
  */
 
 // The server notices after this long that the client of an open transaction has gone.
-const idle_timeout = "10s";
+const idle_timeout = '10s';
 
 /** @type {(postgres: { disk: { data: string } }) => ChangedTable[]} */
-const changed_tables = ({ disk }) => ask("postgres", { data: disk.data });
+const changed_tables = ({ disk }) => ask('postgres', { data: disk.data });
 
 /** @type {(row: TableRow) => TableRow} Each write would list the time of its update. */
 const readable = (row) =>
@@ -29,17 +29,17 @@ const readable = (row) =>
   );
 
 export class Postgres extends Part {
-  static shape = "storage";
+  static shape = 'storage';
   static crashes = true;
-  static options = { initial: { usual: "", other: "" } };
+  static options = { initial: { usual: '', other: '' } };
   static reductions = { reads: [] };
   static timers = { idle: {} };
 
   disk = {
-    data: this.options.initial[netsplitHost.referenceRun === "other" ? "other" : "usual"],
+    data: this.options.initial[netsplitHost.referenceRun === 'other' ? 'other' : 'usual'],
     _former: /** @type {string[]} */ ([]), // the random words that commits have replaced
   };
-  _state = ""; // while a session is open
+  _state = ''; // while a session is open
   /** @type {Session[]} */
   _sessions = [];
 
@@ -50,44 +50,52 @@ export class Postgres extends Part {
 
   /** @type {OnCall} */
   async Query(ctx, from, { _connection: name, _continues, _payload }) {
-    if (this.session(name)?.status !== (_continues ? "idle" : undefined))
-      throw new Failure("connection closed");
-    ctx.cancel("idle", { name });
-    let response = this.step(name, "start", _payload);
+    if (this.session(name)?.status !== (_continues ? 'idle' : undefined))
+      throw new Failure('connection closed');
+    ctx.cancel('idle', { name });
+    let response = this.step(name, 'start', _payload);
     while (!response) {
-      if (this.session(name)?.status === "waiting") {
-        await ctx.until(() => this.session(name)?.status === "ready");
-        const waiters = this._sessions.filter(({ status }) => status !== "idle");
+      if (this.session(name)?.status === 'waiting') {
+        await ctx.until(() => this.session(name)?.status === 'ready');
+        const waiters = this._sessions.filter(({ status }) => status !== 'idle');
         if (waiters.length > 1) await ctx.sleep(0);
       } else {
         await ctx.sleep(0); // any other event of this instant may come first
       }
-      response = this.step(name, "resume", _payload);
+      response = this.step(name, 'resume', _payload);
     }
-    if (this.session(name)) ctx.after(idle_timeout, "idle", { name });
+    if (this.session(name)) ctx.after(idle_timeout, 'idle', { name });
     return response;
   }
 
   /** @type {OnRequest} */
   Close(ctx, from, { _connection: name }) {
-    ctx.cancel("idle", { name });
+    ctx.cancel('idle', { name });
     this.idle(ctx, { name });
     return null;
   }
 
   /** @type {On<{ name: string }>} */
   idle(ctx, { name }) {
-    if (this.session(name)?.status === "idle") this.step(name, "close");
+    if (this.session(name)?.status === 'idle') this.step(name, 'close');
   }
 
   /** @type {(name: string, kind: string, payload?: string) => object | undefined} The response. */
   step(name, kind, payload) {
     const names = [...this._sessions.map((one) => one.name), name];
-    const question = { state: this._state || this.disk.data, session: names.indexOf(name), kind, payload };
-    const { state, data, sessions, replaced, reply, summary, doubt } = ask("postgres", question);
+    const question = {
+      state: this._state || this.disk.data,
+      session: names.indexOf(name),
+      kind,
+      payload,
+    };
+    const { state, data, sessions, replaced, reply, summary, doubt } = ask('postgres', question);
     if (doubt) withhold_proof(doubt);
-    this._state = state === data ? "" : state;
-    this._sessions = sessions.map((/** @type {any} */ { was, status }) => ({ name: names[was], status }));
+    this._state = state === data ? '' : state;
+    this._sessions = sessions.map((/** @type {any} */ { was, status }) => ({
+      name: names[was],
+      status,
+    }));
     this.disk.data = data;
     for (const [before, after] of replaced)
       this.disk._former = with_replaced_words(this.disk._former, before, after);
@@ -96,7 +104,7 @@ export class Postgres extends Part {
 
   /** @type {(table: string) => TableRow[]} For the properties of a test file. */
   rows(table) {
-    return ask("postgres", { data: this.disk.data, table });
+    return ask('postgres', { data: this.disk.data, table });
   }
 
   /** @type {(table: string, id: Key) => TableRow | null} */
@@ -110,8 +118,8 @@ export class Postgres extends Part {
       changed_tables(this).map(({ table, has_others, removed, added }) => [
         table,
         [
-          ...added.map((row) => (has_others ? { ...row, "#": {} } : row)),
-          ...removed.map((row) => ({ ...row, "#": { is_removed: true, has_others } })),
+          ...added.map((row) => (has_others ? { ...row, '#': {} } : row)),
+          ...removed.map((row) => ({ ...row, '#': { is_removed: true, has_others } })),
         ],
       ]),
     );
@@ -122,7 +130,12 @@ export class Postgres extends Part {
     /** @type {Record<string, Map<unknown, TableRow>>} */
     const tables = {};
     /** @type {(key: string[], row: TableRow) => unknown} */
-    const id_of = (key, row) => (key.length === 1 ? readable(row)[key[0]] : Object.values(readable(row)).slice(0, key.length || undefined).join(", "));
+    const id_of = (key, row) =>
+      key.length === 1
+        ? readable(row)[key[0]]
+        : Object.values(readable(row))
+            .slice(0, key.length || undefined)
+            .join(', ');
     // A row that only the other state has changed still has its initial values here.
     for (const { table, key, removed } of changed_tables(other))
       tables[table] = new Map(removed.map((row) => [id_of(key, row), readable(row)]));

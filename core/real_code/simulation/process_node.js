@@ -1,6 +1,6 @@
 // The node that runs a project's code. It passes events to the process, and carries out the commands
 // that come back; core/real_code/process/host.js describes both.
-import { server_errors } from "./service.js";
+import { server_errors } from './service.js';
 
 /** @typedef {Record<string, any>} Fields */
 /**
@@ -14,63 +14,82 @@ import { server_errors } from "./service.js";
  * @property {(request: number, response: Fields) => void} respond
  */
 
-const call_timeout = "5s";
+const call_timeout = '5s';
 // A client may retry for as long as the network is slow. A platform ends such a request, as a crash would.
 const timeouts_max = 5;
 const stall_ms = 4000;
 
 // A finding that 0.6.0 has saved contains its process, and its database has ids for transactions.
-const has_own_process = "database" in JSON.parse(netsplitHost.project);
+const has_own_process = 'database' in JSON.parse(netsplitHost.project);
 
 /** @param {string[]} events */
-const commands_after = (events) => has_own_process ? netsplitHost.runProcess(events) : netsplitHost.ask(`process [${events}]`);
+const commands_after = (events) =>
+  has_own_process ? netsplitHost.runProcess(events) : netsplitHost.ask(`process [${events}]`);
 
 // The process never sees the id of a transaction, so the model checker can rename those ids.
 /** @type {(ctx: Context, process: Process, command: Fields) => void} */
 const send = (ctx, process, command) => {
-  if (process._stall >= 0 && process._stall-- === 0) return void setTimeout(() => send(ctx, process, command), stall_ms);
+  if (process._stall >= 0 && process._stall-- === 0)
+    return void setTimeout(() => send(ctx, process, command), stall_ms);
   const { call, to, message, transaction, is_http } = command;
   const fields = { ...command.fields };
-  if (is_http && process._may_fail && ctx.chance("10%")) {
+  if (is_http && process._may_fail && ctx.chance('10%')) {
     process._may_fail = false;
-    fields._error = server_errors[ctx.choose(message === "Perform" ? server_errors.length : server_errors.length - 1)];
+    fields._error =
+      server_errors[
+        ctx.choose(message === 'Perform' ? server_errors.length : server_errors.length - 1)
+      ];
   }
   const scope = transaction === undefined ? {} : { tx: process._transactions.get(transaction) };
-  if (message === "Commit" || message === "Rollback") process._transactions.delete(transaction);
-  await_response(ctx, process, call, message === "Begin",
-    ctx.call(to, message, { ...fields, ...scope }, { timeout: call_timeout }));
+  if (message === 'Commit' || message === 'Rollback') process._transactions.delete(transaction);
+  await_response(
+    ctx,
+    process,
+    call,
+    message === 'Begin',
+    ctx.call(to, message, { ...fields, ...scope }, { timeout: call_timeout }),
+  );
 };
 
 // This is a function of its own, so that the request is not saved while the node waits.
 /** @type {(ctx: Context, process: Process, call: number, begins: boolean, response: Promise<any>) => void} */
 const await_response = (ctx, process, call, begins, response) => {
-  response.then((result) => {
-    if (begins) process._transactions.set(call, result);
-    feed(ctx, process, { call, result: begins ? null : result });
-  }, ({ code }) => feed(ctx, process, { call, failure: code }));
+  response.then(
+    (result) => {
+      if (begins) process._transactions.set(call, result);
+      feed(ctx, process, { call, result: begins ? null : result });
+    },
+    ({ code }) => feed(ctx, process, { call, failure: code }),
+  );
 };
 
 /** @type {(ctx: Context, process: Process, timer: number, delay_ms: number) => void} */
 const set_timer = (ctx, process, timer, delay_ms) => {
-  process._timers.set(timer, setTimeout(() => {
-    process._timers.delete(timer);
-    feed(ctx, process, { timer });
-  }, delay_ms));
+  process._timers.set(
+    timer,
+    setTimeout(() => {
+      process._timers.delete(timer);
+      feed(ctx, process, { timer });
+    }, delay_ms),
+  );
 };
 
 /** @type {(ctx: Context, process: Process, event: Fields) => void} */
 const feed = (ctx, process, event) => {
-  if (process.is_fresh && process._events.filter((text) => text.endsWith('"timeout"}')).length === timeouts_max) {
+  if (
+    process.is_fresh &&
+    process._events.filter((text) => text.endsWith('"timeout"}')).length === timeouts_max
+  ) {
     for (const timer of process._timers.values()) clearTimeout(timer);
-    return process.respond(0, { status: 504, _disturbed: [""] });
+    return process.respond(0, { status: 504, _disturbed: [''] });
   }
   process._events.push(JSON.stringify(event));
   for (const command of JSON.parse(commands_after(process._events))) {
-    if ("refusal" in command) netsplitHost.refuse(command.refusal);
-    else if ("log" in command) console.log(command.log);
-    else if ("call" in command) send(ctx, process, command);
-    else if ("timer" in command) set_timer(ctx, process, command.timer, command.delay_ms);
-    else if ("respond" in command) process.respond(command.respond, command.response);
+    if ('refusal' in command) netsplitHost.refuse(command.refusal);
+    else if ('log' in command) console.log(command.log);
+    else if ('call' in command) send(ctx, process, command);
+    else if ('timer' in command) set_timer(ctx, process, command.timer, command.delay_ms);
+    else if ('respond' in command) process.respond(command.respond, command.response);
     else {
       clearTimeout(process._timers.get(command.cancel));
       process._timers.delete(command.cancel);
@@ -79,19 +98,40 @@ const feed = (ctx, process, event) => {
 };
 
 /** @type {(ctx: Context, process: Process, request: Fields, id: number) => void} */
-const begin = (ctx, process, { number, now, seed, day, shift, _explains, _may_fail, _stall }, id) => {
+const begin = (
+  ctx,
+  process,
+  { number, now, seed, day, shift, _explains, _may_fail, _stall },
+  id,
+) => {
   if (_may_fail) process._may_fail = true;
   if (_stall) process._stall = _stall;
-  feed(ctx, process, { request: id, number, now, seed, explains: _explains, day, shift, ...!process.is_fresh && !has_own_process && { is_shared: true } });
+  feed(ctx, process, {
+    request: id,
+    number,
+    now,
+    seed,
+    explains: _explains,
+    day,
+    shift,
+    ...(!process.is_fresh && !has_own_process && { is_shared: true }),
+  });
 };
 
 const fresh_process = () => {
   /** @type {(response: Fields) => void} */
   let resolve;
-  const promise = new Promise((settle) => { resolve = settle; });
+  const promise = new Promise((settle) => {
+    resolve = settle;
+  });
   /** @type {Process} */
   const process = {
-    is_fresh: true, _may_fail: false, _stall: -1, _events: [], _timers: new Map(), _transactions: new Map(),
+    is_fresh: true,
+    _may_fail: false,
+    _stall: -1,
+    _events: [],
+    _timers: new Map(),
+    _transactions: new Map(),
     respond: (request, response) => resolve(response),
   };
   return { promise, process };
@@ -100,7 +140,7 @@ const fresh_process = () => {
 // If each request gets a fresh heap, the node's fields never change, so the model checker can prove it.
 // Otherwise the node itself is the process, and serves all requests until it crashes.
 export class App {
-  static shape = "server";
+  static shape = 'server';
   static isLongLived = false;
 
   is_fresh = false;
@@ -113,12 +153,15 @@ export class App {
   /** @type {any} */ _responses = null;
 
   /** @type {Process["respond"]} */
-  respond(request, response) { this._responses.set(request, response); }
+  respond(request, response) {
+    this._responses.set(request, response);
+  }
 
   /** @type {OnCall} */
   Request(ctx, from, fields) {
-    const request = { ...fields };  // a copy may lack a field without a warning
-    if (request._shares || /** @type {typeof App} */ (this.constructor).isLongLived) return serve_shared(ctx, this, request);
+    const request = { ...fields }; // a copy may lack a field without a warning
+    if (request._shares || /** @type {typeof App} */ (this.constructor).isLongLived)
+      return serve_shared(ctx, this, request);
     const { promise, process } = fresh_process();
     begin(ctx, process, request, 0);
     return promise;
@@ -127,7 +170,13 @@ export class App {
 
 /** @type {(ctx: Context, app: App, request: Fields) => Promise<Fields>} */
 const serve_shared = async (ctx, app, request) => {
-  if (app._events === null) Object.assign(app, { _events: [], _timers: new Map(), _transactions: new Map(), _responses: new Map() });
+  if (app._events === null)
+    Object.assign(app, {
+      _events: [],
+      _timers: new Map(),
+      _transactions: new Map(),
+      _responses: new Map(),
+    });
   const number = app._events.length;
   begin(ctx, app, request, number);
   await ctx.until(() => app._responses.has(number));

@@ -1,8 +1,8 @@
 // The provider of webhooks: it creates the test's events in order, and retries each until it is
 // acknowledged. As Stripe, it also answers requests to the API, whose objects are in
 // core/real_code/stripe_model.mjs.
-import { late_s, other_serials_min } from "netsplit/parts/generated_values.js";
-import { Sender, is_disturbed, number_of, start_s } from "./sender.js";
+import { late_s, other_serials_min } from 'netsplit/parts/generated_values.js';
+import { Sender, is_disturbed, number_of, start_s } from './sender.js';
 
 export const event_distance_us = 5_000_000;
 const clock_hours_max = 10;
@@ -20,10 +20,10 @@ export class Provider extends Sender {
   static lastRetryDelay = 25 * 3600;
 
   _created = 0;
-  _is_finished = false;  // the run ends with this prefix of the events
+  _is_finished = false; // the run ends with this prefix of the events
   _hours = 0;
   _day = 0;
-  _shared = 0;  // the event that has the second of an earlier one
+  _shared = 0; // the event that has the second of an earlier one
   _dates_move = false;
   _was_asked = false;
 
@@ -33,18 +33,25 @@ export class Provider extends Sender {
     if (this._is_finished || this._created === targets.length) return;
     const number = ++this._created;
     const later = targets.length - number;
-    if (this._shared === 0 && targets[number - 1].sharedShift && ctx.chance("25%")) this._shared = number;
+    if (this._shared === 0 && targets[number - 1].sharedShift && ctx.chance('25%'))
+      this._shared = number;
     // A final cancellation would hide a lost upgrade, so each prefix of the events is checked.
-    this._is_finished = later === 0 || ctx.chance("10%");
-    if (this._irregularities === irregularities || !ctx.chance("25%")) return void this.send(ctx, number, 0);
+    this._is_finished = later === 0 || ctx.chance('10%');
+    if (this._irregularities === irregularities || !ctx.chance('25%'))
+      return void this.send(ctx, number, 0);
     this._irregularities += 1;
     const after_all = later + 0.5;
     /** @type {[number, number?][]} The delays of the event and of its duplicate, in events. */
-    const plans = [[0, after_all], [0, 0]];
-    if (!this._is_finished) plans.push([1], [after_all], ...later > 1 ? [/** @type {[number]} */ ([1.5])] : []);
+    const plans = [
+      [0, after_all],
+      [0, 0],
+    ];
+    if (!this._is_finished)
+      plans.push([1], [after_all], ...(later > 1 ? [/** @type {[number]} */ ([1.5])] : []));
     const [delay, duplicate_delay] = plans[ctx.choose(plans.length)];
     this.send(ctx, number, delay * event_distance_us);
-    if (duplicate_delay !== undefined) this.send(ctx, number, duplicate_delay * event_distance_us, true);
+    if (duplicate_delay !== undefined)
+      this.send(ctx, number, duplicate_delay * event_distance_us, true);
   }
 
   /** @type {Sender["prepareReference"]} */
@@ -56,15 +63,20 @@ export class Provider extends Sender {
   }
 
   /** @param {number} number */
-  creationTime(number) { return this.options.targets[number - 1].created ?? start_s + 60 * number; }
+  creationTime(number) {
+    return this.options.targets[number - 1].created ?? start_s + 60 * number;
+  }
 
   /** @type {Sender["timeOf"]} */
   timeOf(number, delivery) {
     const waited_s = 3600 * this._hours + Provider.lastRetryDelay * this._day;
-    const shift = number === this._shared ? this.options.targets[number - 1].sharedShift
-      : this._dates_move && netsplitHost.referenceRun === "late" && late_s;
-    const now = 1000 * (this.creationTime(this._created) + number + waited_s) + 100 * Math.min(delivery, 9);
-    return { now, ...this._day > 0 && { day: this._day }, ...shift && { shift } };
+    const shift =
+      number === this._shared
+        ? this.options.targets[number - 1].sharedShift
+        : this._dates_move && netsplitHost.referenceRun === 'late' && late_s;
+    const now =
+      1000 * (this.creationTime(this._created) + number + waited_s) + 100 * Math.min(delivery, 9);
+    return { now, ...(this._day > 0 && { day: this._day }), ...(shift && { shift }) };
   }
 
   /** @type {Sender["noteWait"]} */
@@ -73,7 +85,9 @@ export class Provider extends Sender {
     else this._hours = Math.min(this._hours + 1, clock_hours_max);
   }
 
-  history() { return { created: this._created, shared: this._shared, day: this._day }; }
+  history() {
+    return { created: this._created, shared: this._shared, day: this._day };
+  }
 
   // An event is out of order if it follows a newer one, or is still on its way when that is created.
   /** @type {Sender["request"]} */
@@ -81,7 +95,12 @@ export class Provider extends Sender {
     const number = number_of(value);
     this._created = Math.max(this._created, number);
     this._seen.reordering ||= number < this._deliveries.length;
-    return super.request(ctx, value, remark || (number === this._shared ? "same second" : ""), calls_before_stall);
+    return super.request(
+      ctx,
+      value,
+      remark || (number === this._shared ? 'same second' : ''),
+      calls_before_stall,
+    );
   }
 
   /** @type {Sender["retries"]} */
@@ -91,21 +110,30 @@ export class Provider extends Sender {
   }
 
   // By how many seconds a handler's clock can differ from that in a reference run. The margin is for its timers.
-  clockLead() { return this.creationTime(this.options.targets.length) - this.creationTime(1) + 3600 * this._hours + 120; }
+  clockLead() {
+    return (
+      this.creationTime(this.options.targets.length) -
+      this.creationTime(1) +
+      3600 * this._hours +
+      120
+    );
+  }
 
   /** @type {OnMessage} */
   Get(ctx, from, fields) {
     const { id, _all, _error } = { ...fields };
     if (_error) throw new Failure(_error);
     if (netsplitHost.referenceRun) this._was_asked = true;
-    const account = this.account(this.effects.filter(({ action }) => _all || (id !== "" && action.includes(`/${id}`))));
+    const account = this.account(
+      this.effects.filter(({ action }) => _all || (id !== '' && action.includes(`/${id}`))),
+    );
     return { ...this.options.summaries[account._version - 1][id], ...account };
   }
 
   /** @type {OnCall} */
   async Perform(ctx, from, fields) {
     const count = await this.record(ctx, { ...fields });
-    return "_all" in fields ? this.account(this.effects.slice(0, count)) : undefined;
+    return '_all' in fields ? this.account(this.effects.slice(0, count)) : undefined;
   }
 
   // The process has the objects as they are after each event, and needs only the number of the latest
@@ -115,7 +143,7 @@ export class Provider extends Sender {
     return {
       _version: Math.max(Math.min(this._created, this.options.summaries.length), 1),
       _updates: effects.map(({ action, id }) => [action, id]),
-      ...netsplitHost.referenceRun === "other" && { _serial: 9 * other_serials_min },
+      ...(netsplitHost.referenceRun === 'other' && { _serial: 9 * other_serials_min }),
     };
   }
 }

@@ -1,8 +1,8 @@
 // The node for a real Redis server. Its keys are a hash that core/real_code/servers/redis_server.mjs
 // has given to them, and the node's timers decide when they expire.
-import { Part } from "netsplit/parts/part.js";
-import { with_replaced_words } from "../comparison/app_outcome.js";
-import { ask, withhold_proof } from "./recorded.js";
+import { Part } from 'netsplit/parts/part.js';
+import { with_replaced_words } from '../comparison/app_outcome.js';
+import { ask, withhold_proof } from './recorded.js';
 
 /**
  * @typedef {object} RedisKey
@@ -17,14 +17,14 @@ import { ask, withhold_proof } from "./recorded.js";
 const day_ms = 86_400_000;
 
 /** @type {(state: string) => RedisKey[]} */
-const keys_of = (state) => ask("redis", { state });
+const keys_of = (state) => ask('redis', { state });
 
 /** @type {(key: RedisKey) => any} The ids of a stream's entries are times, so they are left out. */
 const value_of = ({ type, items }) => {
-  if (type === "string") return items[0][0];
-  if (type === "hash") return new Map(items.map(([field, value]) => [field, value]));
-  if (type === "zset") return new Map(items.map(([score, member]) => [member, score]));
-  return type === "stream" ? items.map((entry) => entry.slice(1)) : items.flat();
+  if (type === 'string') return items[0][0];
+  if (type === 'hash') return new Map(items.map(([field, value]) => [field, value]));
+  if (type === 'zset') return new Map(items.map(([score, member]) => [member, score]));
+  return type === 'stream' ? items.map((entry) => entry.slice(1)) : items.flat();
 };
 
 // Each member is a record of its own, because generated ids sort differently in each run.
@@ -32,28 +32,28 @@ const value_of = ({ type, items }) => {
 const compared_values = (key) => {
   const value = value_of(key);
   if (value instanceof Map) return [...value].map(([name, one]) => ({ [name]: one }));
-  return key.type === "set" ? value : [value];
+  return key.type === 'set' ? value : [value];
 };
 
 /** @type {(before: RedisKey, after: RedisKey) => string[][]} Each old value with its successor. */
 const overwritten = (before, after) => {
-  if (before.type !== after.type || !["string", "hash"].includes(before.type ?? "")) return [];
+  if (before.type !== after.type || !['string', 'hash'].includes(before.type ?? '')) return [];
   const [old, value] = [before, after].map(value_of);
-  if (before.type === "string") return [[old, value]];
+  if (before.type === 'string') return [[old, value]];
   return [...old]
     .filter(([field]) => value.has(field))
     .map(([field, one]) => [one, value.get(field)]);
 };
 
 export class RealRedis extends Part {
-  static shape = "storage";
-  static options = { initial: "" };
+  static shape = 'storage';
+  static options = { initial: '' };
   static reductions = { reads: [] };
   static timers = { expiry: {} };
 
   /** @type {(link: Link) => any} Only a reference run of ./users.js has a handle. */
   static connect(link) {
-    return { expireAll: () => link.call("ExpireAll", {}, { timeout: "1s" }) };
+    return { expireAll: () => link.call('ExpireAll', {}, { timeout: '1s' }) };
   }
 
   /** @type {string} */
@@ -72,7 +72,7 @@ export class RealRedis extends Part {
       summary = null,
       changes = [],
       no_proof,
-    } = { ...ask("redis", { state: this.state, request }) };
+    } = { ...ask('redis', { state: this.state, request }) };
     if (no_proof) withhold_proof(no_proof);
     this.state = state;
     for (const { before, after, has_new_ttl } of changes) {
@@ -80,8 +80,8 @@ export class RealRedis extends Part {
         this._former = with_replaced_words(this._former, old, value);
       // A key that lives longer than a day outlasts any run.
       const timer = { key: after.id };
-      if (has_new_ttl && after.ttl_ms <= day_ms) ctx.after(`${after.ttl_ms}ms`, "expiry", timer);
-      else if (before.ttl_ms && (has_new_ttl || !after.ttl_ms)) ctx.cancel("expiry", timer);
+      if (has_new_ttl && after.ttl_ms <= day_ms) ctx.after(`${after.ttl_ms}ms`, 'expiry', timer);
+      else if (before.ttl_ms && (has_new_ttl || !after.ttl_ms)) ctx.cancel('expiry', timer);
     }
     return { _payload: result, value: summary };
   }
@@ -89,7 +89,7 @@ export class RealRedis extends Part {
   /** @type {OnRequest} */
   ExpireAll(ctx) {
     for (const { id: key } of keys_of(this.state).filter(({ ttl_ms }) => ttl_ms)) {
-      ctx.cancel("expiry", { key });
+      ctx.cancel('expiry', { key });
       this.expiry(ctx, { key });
     }
     return null;
@@ -97,7 +97,7 @@ export class RealRedis extends Part {
 
   /** @type {On<{ key: string }>} */
   expiry(ctx, { key }) {
-    this.state = ask("redis", { state: this.state, expire: key }).state;
+    this.state = ask('redis', { state: this.state, expire: key }).state;
     this._has_expired_key = true;
   }
 
@@ -109,7 +109,7 @@ export class RealRedis extends Part {
         id: key.id,
         value,
         expires: Boolean(key.has_expired || key.ttl_ms),
-        "#": { is_optional: Boolean(key.has_expired && key.is_claim) },
+        '#': { is_optional: Boolean(key.has_expired && key.is_claim) },
       })),
     );
   }

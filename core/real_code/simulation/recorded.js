@@ -1,6 +1,6 @@
 // Asks the real programs of a project. Each answer is memoised, and a saved finding contains those
 // that its run needs; see core/script/interpreter/project_answers.h.
-import { remarks } from "netsplit/parts/outcomes.js";
+import { remarks } from 'netsplit/parts/outcomes.js';
 
 /** @type {(program: "postgres" | "redis", question: object) => any} */
 export const ask = (program, question) =>

@@ -2,17 +2,22 @@
 //
 // A handler's clock is the time that comes with its request. A sender advances that time with each
 // retry, and so no run reads the simulator's clock, which would prevent a proof.
-import { is_listed } from "netsplit/parts/outcomes.js";
-import { Service } from "./service.js";
+import { is_listed } from 'netsplit/parts/outcomes.js';
+import { Service } from './service.js';
 
-export const start_s = 1_767_225_600;  // usual_start_date_ms in core/run/setup.h
+export const start_s = 1_767_225_600; // usual_start_date_ms in core/run/setup.h
 const retry_delay_s = 30;
 const retry_delay_s_max = 4 * 3600;
 // A sender gives up only on a request that is rejected this often without a fault. Each of these
 // rejections makes it wait ten times as long, so that a lock of a crashed request can expire.
 const rejections_max = 4;
 // The handler's clock in an ordinary run lies between these two; see core/script/parts/generated_values.js.
-const clock_offsets_ms = { early: 1000, other: 1000, late: 2111 + 12 * 3_600_000, ordinary: 10_000 };
+const clock_offsets_ms = {
+  early: 1000,
+  other: 1000,
+  late: 2111 + 12 * 3_600_000,
+  ordinary: 10_000,
+};
 
 // A reference run is a list of integers. This one is a request with the random numbers of a delivery.
 /** @type {(number: number, delivery: number) => number} */
@@ -24,23 +29,34 @@ export const number_of = (value) => value % 100;
 // calls, while the second one runs. A subclass gives a meaning to the other negative values.
 const races_from = 10_000_000;
 /** @type {(first: number, second: number, calls: number) => number} */
-export const race_of = (first, second, calls) => -(races_from + 10_000 * calls + 100 * first + second);
+export const race_of = (first, second, calls) =>
+  -(races_from + 10_000 * calls + 100 * first + second);
 
 // Some endpoints refuse a request with the status 200.
 /** @param {{ status: number, body?: string, failed?: boolean }} [response] */
-export const is_success = ({ status, body = "", failed } = { status: 0 }) =>
-  status >= 200 && status < 400 && !failed && !/^false$|^\{([^{}]*,)?"(ok|success)":false/.test(body);
+export const is_success = ({ status, body = '', failed } = { status: 0 }) =>
+  status >= 200 &&
+  status < 400 &&
+  !failed &&
+  !/^false$|^\{([^{}]*,)?"(ok|success)":false/.test(body);
 
 /** @param {{ _disturbed: string[], _retried?: boolean }} response */
-export const is_disturbed = (response) => response._disturbed.length > 0 || Boolean(response._retried);
+export const is_disturbed = (response) =>
+  response._disturbed.length > 0 || Boolean(response._retried);
 
 export class Sender extends Service {
-  static shape = "client";
+  static shape = 'client';
   static options = {
-    ...Service.options, targets: [], irregularities: 1, ignore: [], failures: [], serverErrors: false, process: "fresh",
+    ...Service.options,
+    targets: [],
+    irregularities: 1,
+    ignore: [],
+    failures: [],
+    serverErrors: false,
+    process: 'fresh',
   };
   static requests = { submit: { value: 1 } };
-  static responseTimeout = "20s";
+  static responseTimeout = '20s';
   // After the last rejection, the sender waits this long for one more attempt; 0 if it makes none.
   static lastRetryDelay = 0;
 
@@ -62,12 +78,15 @@ export class Sender extends Service {
     if (!netsplitHost.referenceRun) return this.begin(ctx, value);
     const turn = this._turns.given++;
     await ctx.until(() => this._turns.ended === turn);
-    if (value > 0) this._responses.push({ number: number_of(value), ...await this.request(ctx, value) });
+    if (value > 0)
+      this._responses.push({ number: number_of(value), ...(await this.request(ctx, value)) });
     else if (value > -races_from) await this.prepareReference(ctx, value);
     else {
-      const [calls, first, second] = [10_000, 100, 1].map((unit) => Math.floor((-value - races_from) / unit) % 100);
-      const stalled = this.request(ctx, first, "", calls);
-      if (calls > 0) await ctx.sleep("1s");
+      const [calls, first, second] = [10_000, 100, 1].map(
+        (unit) => Math.floor((-value - races_from) / unit) % 100,
+      );
+      const stalled = this.request(ctx, first, '', calls);
+      if (calls > 0) await ctx.sleep('1s');
       await Promise.all([stalled, this.request(ctx, second)]);
     }
     this._turns.ended += 1;
@@ -78,27 +97,41 @@ export class Sender extends Service {
   /** @type {(ctx: Context, value: number) => void | Promise<void>} */
   prepareReference() {}
   /** @type {(number: number, delivery: number) => { now: number, day?: number, shift?: number }} */
-  timeOf() { return { now: 1000 * start_s }; }
+  timeOf() {
+    return { now: 1000 * start_s };
+  }
   /** @type {(waited_s: number, is_last: boolean) => void} A request has waited this long for its retries. */
   noteWait() {}
   /** @type {(number: number, response: any, is_retry: boolean) => boolean} */
-  retries(number, { status }) { return status < 200 || status >= 300; }
+  retries(number, { status }) {
+    return status < 200 || status >= 300;
+  }
 
   /** @type {(ctx: Context, number: number, delay_us: number, is_duplicate?: boolean) => Promise<void>} */
   async send(ctx, number, delay_us, is_duplicate = false) {
     this._pending = [...this._pending, number].sort((a, b) => a - b);
     if (delay_us > 0) await ctx.sleep(delay_us);
     for (let rejections = 0, waited_s = 0; ;) {
-      const result = await this.attempt(ctx, number, is_duplicate ? "duplicate" : delay_us > 0 ? "late" : "", waited_s > 0);
+      const result = await this.attempt(
+        ctx,
+        number,
+        is_duplicate ? 'duplicate' : delay_us > 0 ? 'late' : '',
+        waited_s > 0,
+      );
       // Each attempt runs the project's code again, so a long outage must not cause many.
       const backoff = 2 ** Math.max(this._deliveries[number - 1] - 4, 0);
-      const usual_s = Math.min(retry_delay_s * Math.max(10 ** rejections, backoff), retry_delay_s_max);
+      const usual_s = Math.min(
+        retry_delay_s * Math.max(10 ** rejections, backoff),
+        retry_delay_s_max,
+      );
       // A request may rightly be rejected until an earlier one has been handled.
-      const counts = result === "rejected" && this._pending[0] === number;
+      const counts = result === 'rejected' && this._pending[0] === number;
       if (counts) rejections += 1;
       const is_last = counts && rejections === rejections_max;
-      const delay_s = is_last ? /** @type {typeof Sender} */ (this.constructor).lastRetryDelay : usual_s;
-      if (result === "ended" || is_duplicate || rejections > rejections_max || delay_s === 0) break;
+      const delay_s = is_last
+        ? /** @type {typeof Sender} */ (this.constructor).lastRetryDelay
+        : usual_s;
+      if (result === 'ended' || is_duplicate || rejections > rejections_max || delay_s === 0) break;
       await ctx.sleep(`${delay_s}s`);
       waited_s = Math.min(waited_s + delay_s, retry_delay_s * 10 ** rejections * 2);
       this.noteWait(waited_s, is_last);
@@ -109,15 +142,18 @@ export class Sender extends Service {
   /** @type {(ctx: Context, number: number, remark: string, is_retry: boolean) => Promise<"ended" | "rejected" | "failed">} */
   async attempt(ctx, number, remark, is_retry) {
     const response = await this.request(ctx, number, remark);
-    const matters = (/** @type {string} */ action) => !is_listed(this.options.ignore, `${action}()`);
-    this._seen.failure ||= is_success(response) ? Boolean(response._retried) : is_disturbed(response);
+    const matters = (/** @type {string} */ action) =>
+      !is_listed(this.options.ignore, `${action}()`);
+    this._seen.failure ||= is_success(response)
+      ? Boolean(response._retried)
+      : is_disturbed(response);
     this._seen.swallowed ||= is_success(response) && response._disturbed.some(matters);
-    if (!this.retries(number, response, is_retry)) return "ended";
-    return is_disturbed(response) ? "failed" : "rejected";
+    if (!this.retries(number, response, is_retry)) return 'ended';
+    return is_disturbed(response) ? 'failed' : 'rejected';
   }
 
   /** @type {(ctx: Context, value: number, remark?: string, calls_before_stall?: number) => Promise<any>} */
-  async request(ctx, value, remark = "", calls_before_stall = 0) {
+  async request(ctx, value, remark = '', calls_before_stall = 0) {
     const number = number_of(value);
     const { targets, serverErrors, process } = this.options;
     const { callee, label } = targets[number - 1];
@@ -125,25 +161,44 @@ export class Sender extends Service {
     const count = ++this._deliveries[number - 1];
     const delivery = count + Math.floor(value / 100);
     this._seen.duplicate ||= count > 1;
-    if (process === "fresh") noteSimplification("fresh heap");
+    if (process === 'fresh') noteSimplification('fresh heap');
     const variant = netsplitHost.referenceRun;
     const { now, ...dates } = this.timeOf(number, count);
-    const response = await ctx.call(ctx.handlersOf("Request")[0][0], "Request", {
-      number,
-      now: now + clock_offsets_ms[variant ?? "ordinary"],
-      ...dates,
-      seed: 1000 * delivery + number + (variant === "other" ? 500 : 0),
-      _explains: variant !== null,
-      ...process === "shared" && { _shares: true },
-      ...serverErrors && count === 1 && { _may_fail: true },
-      ...calls_before_stall > 0 && { _stall: calls_before_stall },
-      "_#as": [callee, [label, remark !== "duplicate" && count > 1 ? "retry" : remark].filter(Boolean).join(", ")],
-    }, { timeout: /** @type {typeof Sender} */ (this.constructor).responseTimeout }).catch(no_response);
-    const { _body: body = "", ...others } = response;
-    const result = { ...others, body, ...this.options.failures.some((/** @type {string} */ text) => body.includes(text)) && { failed: true } };
-    if (result._draws && is_success(result)) this._acknowledged.push([delivery_of(number, delivery), this._deliveries[number - 1]]);
+    const response = await ctx
+      .call(
+        ctx.handlersOf('Request')[0][0],
+        'Request',
+        {
+          number,
+          now: now + clock_offsets_ms[variant ?? 'ordinary'],
+          ...dates,
+          seed: 1000 * delivery + number + (variant === 'other' ? 500 : 0),
+          _explains: variant !== null,
+          ...(process === 'shared' && { _shares: true }),
+          ...(serverErrors && count === 1 && { _may_fail: true }),
+          ...(calls_before_stall > 0 && { _stall: calls_before_stall }),
+          '_#as': [
+            callee,
+            [label, remark !== 'duplicate' && count > 1 ? 'retry' : remark]
+              .filter(Boolean)
+              .join(', '),
+          ],
+        },
+        { timeout: /** @type {typeof Sender} */ (this.constructor).responseTimeout },
+      )
+      .catch(no_response);
+    const { _body: body = '', ...others } = response;
+    const result = {
+      ...others,
+      body,
+      ...(this.options.failures.some((/** @type {string} */ text) => body.includes(text)) && {
+        failed: true,
+      }),
+    };
+    if (result._draws && is_success(result))
+      this._acknowledged.push([delivery_of(number, delivery), this._deliveries[number - 1]]);
     return result;
   }
 }
 
-const no_response = () => ({ status: 0, _disturbed: [""] });
+const no_response = () => ({ status: 0, _disturbed: [''] });

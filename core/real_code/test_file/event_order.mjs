@@ -9,13 +9,23 @@ function subject_of(given, from_stripe) {
   if (!from_stripe) {
     const body = Object(given.body);
     const type = body.type ?? body.event ?? body.event_type ?? body.meta?.event_name;
-    return { about: given.about, type, id: body.data?.id ?? body.data?.object?.id, linked: ['any other type'] };
+    return {
+      about: given.about,
+      type,
+      id: body.data?.id ?? body.data?.object?.id,
+      linked: ['any other type'],
+    };
   }
   const { object } = from_stripe.data;
   const linked = [object.id, ...Object.keys(links).flatMap((name) => object[name] ?? [])];
   // A customer's subscriptions follow each other, and so do the periods of a subscription.
-  const series = { subscription: object.customer, invoice: object.subscription }[String(object.object)];
-  const period = object.object === 'invoice' ? JSON.stringify([object.period_end, object.lines?.data?.[0]?.period]) : object.id;
+  const series = { subscription: object.customer, invoice: object.subscription }[
+    String(object.object)
+  ];
+  const period =
+    object.object === 'invoice'
+      ? JSON.stringify([object.period_end, object.lines?.data?.[0]?.period])
+      : object.id;
   return { about: given.about, type: from_stripe.type, id: object.id, linked, series, period };
 }
 
@@ -43,9 +53,10 @@ export function event_order(events, stripe_events, reads_date) {
   const subjects = events.map((given, i) => subject_of(given, stripe_events[i]));
   return subjects.map((subject, i) => {
     const related = subjects.slice(0, i).map((earlier) => are_related(earlier, subject));
-    const previous = reads_date && events[i].sameSecond !== false && stripe_events[related.lastIndexOf(true)];
+    const previous =
+      reads_date && events[i].sameSecond !== false && stripe_events[related.lastIndexOf(true)];
     return {
-      overtakes: related.flatMap((is_related, earlier) => is_related ? [] : [earlier + 1]),
+      overtakes: related.flatMap((is_related, earlier) => (is_related ? [] : [earlier + 1])),
       sharedShift: previous ? previous.created - stripe_events[i].created : undefined,
     };
   });

@@ -4,7 +4,15 @@ import { dirname, resolve } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { start_ms } from '../process/start_time.js';
 import { test_file_plugin } from '../project/bundle.mjs';
-import { check_keys, InputError, is_file, project_root, read_source, relative_path, throw_build_error } from '../project/input.mjs';
+import {
+  check_keys,
+  InputError,
+  is_file,
+  project_root,
+  read_source,
+  relative_path,
+  throw_build_error,
+} from '../project/input.mjs';
 
 /** @typedef {Record<string, any>} Options */
 /**
@@ -19,11 +27,28 @@ import { check_keys, InputError, is_file, project_root, read_source, relative_pa
  */
 
 const events_max = 12;
-const requests_max = 4;  // a reference run is made for each of their orders
+const requests_max = 4; // a reference run is made for each of their orders
 const target_options = ['route', 'export', 'method', 'path'];
 const common_options = [
-  ...target_options, 'env', 'rows', 'redis', 'objects', 'responses', 'replace', 'setup', 'ignore', 'mayRepeat',
-  'failures', 'process', 'irregularities', 'schema', 'assumePostgres', 'startTime', 'isolation', 'faultModel', 'longestFault',
+  ...target_options,
+  'env',
+  'rows',
+  'redis',
+  'objects',
+  'responses',
+  'replace',
+  'setup',
+  'ignore',
+  'mayRepeat',
+  'failures',
+  'process',
+  'irregularities',
+  'schema',
+  'assumePostgres',
+  'startTime',
+  'isolation',
+  'faultModel',
+  'longestFault',
 ];
 
 const removed_options = {
@@ -34,7 +59,8 @@ const removed_options = {
 };
 
 /** @param {Options} options */
-export const clock_offset_ms = ({ startTime }) => (startTime ? Date.parse(startTime) - start_ms : 0);
+export const clock_offset_ms = ({ startTime }) =>
+  startTime ? Date.parse(startTime) - start_ms : 0;
 
 /** @type {(condition: unknown, message: string) => void} */
 function require(condition, message) {
@@ -51,9 +77,16 @@ const is_record = (value) => typeof value === 'object' && value !== null && !Arr
 export async function options_in(tools, file) {
   const api = `const keep = (kind) => (given) => { globalThis.options = { ...given, kind }; return {}; };
     export const webhook = keep("webhook"), endpoint = keep("endpoint"), stub = () => () => {}, hmac = () => "", signedInUser = () => null;`;
-  const { outputFiles } = await tools.esbuild.build({
-    entryPoints: [file], globalName: 'test', bundle: true, write: false, logLevel: 'silent', plugins: [test_file_plugin({ contents: api })],
-  }).catch(throw_build_error);
+  const { outputFiles } = await tools.esbuild
+    .build({
+      entryPoints: [file],
+      globalName: 'test',
+      bundle: true,
+      write: false,
+      logLevel: 'silent',
+      plugins: [test_file_plugin({ contents: api })],
+    })
+    .catch(throw_build_error);
   /** @type {{ options?: Options, test?: { scenario?: object } }} */
   const globals = {};
   try {
@@ -66,27 +99,50 @@ export async function options_in(tools, file) {
   } catch (error) {
     throw new InputError(`${file}: ${error}`);
   }
-  if (!globals.options || !globals.test?.scenario) throw new InputError(`${file}: expected export const scenario = webhook({ route, events }) or endpoint({ route, requests })`);
+  if (!globals.options || !globals.test?.scenario)
+    throw new InputError(
+      `${file}: expected export const scenario = webhook({ route, events }) or endpoint({ route, requests })`,
+    );
   return globals.options;
 }
 
 /** @param {Options} options */
 function check_events({ events, env = {} }) {
-  require(Array.isArray(events) && events.length > 0 && events.length <= events_max, `events must list 1 to ${events_max} events, such as ["checkout.session.completed"]`);
+  require(Array.isArray(events) &&
+    events.length > 0 &&
+    events.length <=
+      events_max, `events must list 1 to ${events_max} events, such as ["checkout.session.completed"]`);
   const with_body = events.filter((/** @type {any} */ event) => event?.body !== undefined);
-  require(with_body.length === 0 || with_body.length === events.length, 'either all events are from Stripe, or all have a body');
-  for (const event of with_body) check_keys('an event with a body', event, ['body', 'headers', 'about']);
-  require(with_body.length > 0 || Object.values(env).some((value) => value.startsWith('whsec_')),
-    'env has no signing secret: give the variable that the handler passes to constructEvent a value such as "whsec_test"');
+  require(with_body.length === 0 ||
+    with_body.length === events.length, 'either all events are from Stripe, or all have a body');
+  for (const event of with_body)
+    check_keys('an event with a body', event, ['body', 'headers', 'about']);
+  require(with_body.length > 0 ||
+    Object.values(env).some((value) =>
+      value.startsWith('whsec_'),
+    ), 'env has no signing secret: give the variable that the handler passes to constructEvent a value such as "whsec_test"');
 }
 
 /** @param {Options} options */
 function check_requests({ requests }) {
-  require(Array.isArray(requests) && requests.length > 0 && requests.length <= requests_max && requests.every(is_record),
-    `requests must list 1 to ${requests_max} requests, such as [{ body: { item: 1 } }]`);
+  require(Array.isArray(requests) &&
+    requests.length > 0 &&
+    requests.length <= requests_max &&
+    requests.every(
+      is_record,
+    ), `requests must list 1 to ${requests_max} requests, such as [{ body: { item: 1 } }]`);
   for (const request of requests) {
-    check_keys('a request', request, [...target_options, 'body', 'headers', 'params', 'user', 'arguments', 'repeats']);
-    require(request.user === undefined || request.user?.id !== undefined, 'a user needs an id, as in user: { id: "user_1" }');
+    check_keys('a request', request, [
+      ...target_options,
+      'body',
+      'headers',
+      'params',
+      'user',
+      'arguments',
+      'repeats',
+    ]);
+    require(request.user === undefined ||
+      request.user?.id !== undefined, 'a user needs an id, as in user: { id: "user_1" }');
     require(Array.isArray(request.arguments ?? []), 'arguments must be a list');
   }
 }
@@ -94,33 +150,59 @@ function check_requests({ requests }) {
 /** @param {Options} options */
 export function check_options({ kind, ...options }) {
   for (const [name, reason] of Object.entries(removed_options))
-    require(options[name] === undefined, `the option ${name} no longer exists, because ${reason}: remove it`);
+    require(options[name] ===
+      undefined, `the option ${name} no longer exists, because ${reason}: remove it`);
   check_keys(`${kind}()`, options, [kind === 'webhook' ? 'events' : 'requests', ...common_options]);
-  const { env = {}, ignore = [], mayRepeat = [], failures = [], redis = {}, responses = {}, irregularities = 1, process = 'fresh' } = options;
+  const {
+    env = {},
+    ignore = [],
+    mayRepeat = [],
+    failures = [],
+    redis = {},
+    responses = {},
+    irregularities = 1,
+    process = 'fresh',
+  } = options;
   for (const name of ['env', 'rows', 'redis', 'objects', 'responses', 'replace'])
     require(options[name] === undefined || is_record(options[name]), `${name} must be an object`);
-  require(Object.values({ ...env, ...redis }).every((value) => typeof value === 'string'), 'each value in env and in redis must be a string');
+  require(Object.values({ ...env, ...redis }).every(
+    (value) => typeof value === 'string',
+  ), 'each value in env and in redis must be a string');
   (kind === 'webhook' ? check_events : check_requests)(options);
-  require([ignore, mayRepeat, failures].every((list) => Array.isArray(list) && list.every((name) => typeof name === 'string' && name !== '')),
-    'ignore, mayRepeat and failures must be lists of strings that are not empty, as in ignore: ["AuditLog", "User.syncedAt"]');
-  require(options.startTime === undefined || (/Z$/.test(options.startTime) && clock_offset_ms(options) >= 0),
-    'startTime must be a time in UTC from 2026 onwards, such as "2026-01-01T12:00:00Z"');
-  require(/^(undefined|read committed|snapshot|repeatable read|serializable)$/.test(options.isolation),
-    'isolation must be "read committed", "repeatable read" or "serializable"');
+  require([ignore, mayRepeat, failures].every(
+    (list) => Array.isArray(list) && list.every((name) => typeof name === 'string' && name !== ''),
+  ), 'ignore, mayRepeat and failures must be lists of strings that are not empty, as in ignore: ["AuditLog", "User.syncedAt"]');
+  require(options.startTime === undefined ||
+    (/Z$/.test(options.startTime) &&
+      clock_offset_ms(options) >=
+        0), 'startTime must be a time in UTC from 2026 onwards, such as "2026-01-01T12:00:00Z"');
+  require(/^(undefined|read committed|snapshot|repeatable read|serializable)$/.test(
+    options.isolation,
+  ), 'isolation must be "read committed", "repeatable read" or "serializable"');
   for (const route of Object.keys(responses))
-    require(/^[A-Z]+ (\/v1\/|https?:\/\/)[^?]*$/.test(route), `responses has "${route}": expected a method and an address without a query, such as "POST https://api.example.com/orders"`);
-  require([options.schema ?? []].flat().every((path) => typeof path === 'string'), 'schema must be a path, or a list of paths');
+    require(/^[A-Z]+ (\/v1\/|https?:\/\/)[^?]*$/.test(
+      route,
+    ), `responses has "${route}": expected a method and an address without a query, such as "POST https://api.example.com/orders"`);
+  require([options.schema ?? []]
+    .flat()
+    .every((path) => typeof path === 'string'), 'schema must be a path, or a list of paths');
   require(['fresh', 'long-lived'].includes(process), 'process must be "fresh" or "long-lived"');
-  require(Number.isInteger(irregularities) && irregularities >= 0, 'irregularities must be a count, such as 2');
+  require(Number.isInteger(irregularities) &&
+    irregularities >= 0, 'irregularities must be a count, such as 2');
 }
 
 /** @type {(route: string) => { method: string, path: string }[]} The routes that the file defines for Express or Hono. */
-export const defined_routes = (route) => [...read_source(route).matchAll(/\.(post|put|patch|delete|get)\(\s*(["'`])(\/[^"'`]*)\2\s*,/g)]
-  .map(([, method, , path]) => ({ method: method.toUpperCase(), path })).sort((a, b) => Number(a.method === 'GET') - Number(b.method === 'GET'));
+export const defined_routes = (route) =>
+  [...read_source(route).matchAll(/\.(post|put|patch|delete|get)\(\s*(["'`])(\/[^"'`]*)\2\s*,/g)]
+    .map(([, method, , path]) => ({ method: method.toUpperCase(), path }))
+    .sort((a, b) => Number(a.method === 'GET') - Number(b.method === 'GET'));
 
 /** @type {(route: string, method: string, params: Record<string, string>) => string} */
 function usual_path(route, method, params) {
-  const from_file = relative_path(project_root(route), route).replace(/^(.*\/)?(app|pages|functions)\/|\([^/]*\)\/|(\/route|\/index)?\.\w+$/g, '');
+  const from_file = relative_path(project_root(route), route).replace(
+    /^(.*\/)?(app|pages|functions)\/|\([^/]*\)\/|(\/route|\/index)?\.\w+$/g,
+    '',
+  );
   const path = defined_routes(route).find((one) => one.method === method)?.path ?? `/${from_file}`;
   return path.replace(/\[(\w+)\]|:(\w+)/g, (all, first, second) => params[first ?? second] ?? all);
 }
@@ -129,16 +211,45 @@ function usual_path(route, method, params) {
 export function targets_of(options, file) {
   /** @type {string[]} */
   const routes = [];
-  const targets = (options.requests ?? options.events).map((/** @type {any} */ given, /** @type {number} */ i) => {
-    const { route: name, export: exported, method = 'POST', path, params = {}, repeats } = { ...options, ...options.requests && given };
-    const route = resolve(dirname(file), String(name));
-    require(is_file(route), `the route ${JSON.stringify(name)} is not a file: expected a path from the test file's folder`);
-    require(/^(GET|POST|PUT|PATCH|DELETE)$/.test(method) && /^\//.test(path ?? '/'), 'expected a method such as "POST", and a path such as "/api/orders"');
-    if (!routes.includes(route)) routes.push(route);
-    const target = { route: routes.indexOf(route), export: exported, method, path: path ?? usual_path(route, method, params), repeats };
-    const type = typeof given === 'string' ? given : given?.type ?? given?.body?.type ?? given?.body?.event;
-    const words = options.events ? [`event ${i + 1}`, typeof type === 'string' && type] : [!given.arguments && target.path, `request ${i + 1}`];
-    return { ...target, callee: given?.arguments ? exported ?? 'default' : method, label: words.filter(Boolean).join(', ') };
-  });
+  const targets = (options.requests ?? options.events).map(
+    (/** @type {any} */ given, /** @type {number} */ i) => {
+      const {
+        route: name,
+        export: exported,
+        method = 'POST',
+        path,
+        params = {},
+        repeats,
+      } = { ...options, ...(options.requests && given) };
+      const route = resolve(dirname(file), String(name));
+      require(is_file(
+        route,
+      ), `the route ${JSON.stringify(name)} is not a file: expected a path from the test file's folder`);
+      require(/^(GET|POST|PUT|PATCH|DELETE)$/.test(method) &&
+        /^\//.test(
+          path ?? '/',
+        ), 'expected a method such as "POST", and a path such as "/api/orders"');
+      if (!routes.includes(route)) routes.push(route);
+      const target = {
+        route: routes.indexOf(route),
+        export: exported,
+        method,
+        path: path ?? usual_path(route, method, params),
+        repeats,
+      };
+      const type =
+        typeof given === 'string'
+          ? given
+          : (given?.type ?? given?.body?.type ?? given?.body?.event);
+      const words = options.events
+        ? [`event ${i + 1}`, typeof type === 'string' && type]
+        : [!given.arguments && target.path, `request ${i + 1}`];
+      return {
+        ...target,
+        callee: given?.arguments ? (exported ?? 'default') : method,
+        label: words.filter(Boolean).join(', '),
+      };
+    },
+  );
   return { routes, targets };
 }

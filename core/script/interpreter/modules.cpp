@@ -30,7 +30,8 @@ char* module_name(JSContext* context, const char* importer, const char* specifie
     return js_strdup(context, (std::string(parts_folder) + "simulation/index.js").c_str());
   if (!from.ends_with(script_file_name)) {
     // The modules of core/real_code name the parts by their full paths.
-    return js_strdup(context, is_relative_import(name) ? import_path(from, name).c_str() : specifier);
+    return js_strdup(context,
+                     is_relative_import(name) ? import_path(from, name).c_str() : specifier);
   }
   if (name == entry_module) return js_strdup(context, script_file_name);
   const std::string quoted = "\"" + std::string(name) + "\"";

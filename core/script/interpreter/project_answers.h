@@ -1,7 +1,8 @@
 // Memoises what a project's real programs answer: its Node.js process, PostgreSQL and Redis.
 //
 // The line "//# answers: " of a bundle has the id of a project that the command line has connected.
-// In a saved finding it has the answers themselves, so that the finding replays without any program.
+// In a saved finding it has the answers themselves, so that the finding replays without any
+// program.
 #pragma once
 
 #include <condition_variable>
