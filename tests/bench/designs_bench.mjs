@@ -192,7 +192,7 @@ function handler() {
     writeFileSync(path, change(text));
     const { elapsed, report } = verify(label, ['--runs', '200']);
     writeFileSync(path, text);
-    return report?.verdict === 'as_expected' ? elapsed : Infinity;
+    return ['unfinished', 'sampled', 'proved'].includes(report?.outcome) ? elapsed : NaN;
   };
   spawnSync(programs[0], ['new', file, '--for', route], { env: { ...process.env, NETSPLIT_TOOLS: loader } });
   const bug = verify("the guide's bug", ['--property', 'handles_concurrency']);

@@ -50,14 +50,14 @@ test('the guide leads from the bug to its fix, and the fix needs its transaction
   write(route, fixed.replace('db.$transaction(', '(async ([first, second]) => (await first, second))('));
   assert.match(netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100']), /User\.credits is 0, but would be 5/);
   write(route, fixed);
-  follow(prove, '--runs', '1500');
+  follow(prove, '--finish');
 });
 
 test('a fix that reads the credits and writes the sum fails, because new has written a second purchase', () => {
   write(route, fixed.replace('{ increment: 5 }', '(await db.user.findUnique({ where: { id: userId } })).credits + 5'));
   assert.match(netsplit(1, ['verify', 'hook.netsplit.ts', '--runs', '100']), /^Broken: handles_concurrency is violated[^]*User\.credits is 5, but would be 10/);
   write('one.netsplit.ts', read('hook.netsplit.ts').replace('{ type:', '// { type:'));
-  assert.match(netsplit(0, ['verify', 'one.netsplit.ts', '--runs', '100']), /only the requests in the test file/);
+  assert.match(netsplit(0, ['verify', 'one.netsplit.ts', '--runs', '500']), /^Done: proved[^]*only the requests in the test file/);
 });
 
 test('--watch follows the route and the schema, also after an error', async (t) => {

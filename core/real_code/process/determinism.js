@@ -3,6 +3,7 @@
 
 import { current_site, host, next_id, start_ms } from './host.js';
 import { own_place_in } from './sites.js';
+import { never_ms } from './start_time.js';
 
 /**
  * @typedef {object} Timer
@@ -89,7 +90,7 @@ for (const name of ['format', 'formatToParts']) {
   const { get, value } = Object.getOwnPropertyDescriptor(formats, name) ?? {};
   Object.defineProperty(formats, name, {
     get() {
-      return (time = Date.now()) => (value ?? get?.call(this)).call(this, time);
+      return (time = Date.now()) => Reflect.apply(value ?? get?.call(this), this, [time]);
     },
   });
 }
@@ -145,7 +146,7 @@ const timer_function =
       request: host.request,
     };
     const id = next_id();
-    timers.set(id, timer);
+    if (delay_ms < never_ms) timers.set(id, timer);
     if (is_of_pool && delay_ms === 1) setImmediate(fire_timer, id);
     return handle_of(id, timer);
   };

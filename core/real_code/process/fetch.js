@@ -3,7 +3,7 @@
 import { current_site } from './host.js';
 import { send } from './network.js';
 
-/** @type {typeof fetch} */
+/** @type {(input: string | URL | Request, options?: RequestInit) => Promise<Response>} */
 globalThis.fetch = async (input, options) => {
   const site = current_site();
   const request = new Request(input, options);

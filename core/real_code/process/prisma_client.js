@@ -5,6 +5,8 @@
 // The query compiler and its plans outlive an evaluation of the bundle. A plan is pure: it names the
 // generators of ids and times, which run in the runtime of the current evaluation.
 
+import { never_ms } from './start_time.js';
+
 import { host } from './host.js';
 import { causes } from './sites.js';
 
@@ -141,6 +143,12 @@ const with_removed_features = (Client, rethrow) =>
     /** @param {object} work */
     _transactionWithCallback(work) {
       return super._transactionWithCallback(work).catch(rethrow);
+    }
+
+    /** @param {{ options?: object }} batch  Before version 7, it has no time limits. */
+    _transactionWithArray(batch) {
+      const options = { ...batch.options, maxWait: never_ms, timeout: never_ms };
+      return super._transactionWithArray({ ...batch, options });
     }
   };
 

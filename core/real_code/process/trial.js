@@ -126,7 +126,7 @@ Object.assign(globalThis, {
     return enter(mark);
   },
   JSON: Object.assign(Object.create(real_json), {
-    /** @type {typeof JSON.parse} */
+    /** @type {(text: string, reviver?: (key: string, value: any) => any) => any} */
     parse(text, reviver) {
       const value = real_json.parse(text, reviver);
       if (String(text) === incoming_body) return watched(value, ['body']);

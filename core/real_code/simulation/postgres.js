@@ -20,7 +20,7 @@ const idle_timeout = '10s';
 /** @type {(postgres: { disk: { data: string } }) => ChangedTable[]} */
 const changed_tables = ({ disk }) => ask('postgres', { data: disk.data });
 
-/** @type {(row: TableRow) => TableRow} Each write would list the time of its update. */
+/** @type {(row: TableRow) => any} Each write would list the time of its update. */
 const readable = (row) =>
   Object.fromEntries(
     Object.entries(row)
