@@ -19,7 +19,7 @@ for (const [cause, [property, why, property_of_wrong_fix, events = '']] of Objec
   test(`${cause}: the bug is found, with its cause and the user's lines`, () => {
     const report = verify(1, 'bug');
     assert.ok(report.includes(`✗ ${property} (liveness): violated\n    Why: ${why} if each request ran once.`), report);
-    assert.match(report, /app\/api\/causes\/route\.ts:\d+: (prisma|db|tx)\.\w+\.\w+\(\{/);
+    assert.match(report, /app\/api\/causes\/route\.ts:\d+: (prisma|db|tx)\.\w+\.\w+\((SELECT|INSERT|UPDATE) /);
   });
   test(`${cause}: the wrong fix fails`, () => assert.match(verify(1, 'wrong'), new RegExp(`✗ ${property_of_wrong_fix} `)));
   if (events) continue;  // its proof takes long, and fixes_test.mjs verifies the same fix

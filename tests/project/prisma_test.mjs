@@ -27,7 +27,7 @@ test('a row lock in raw SQL fixes a lost update, which is shown at its lines', (
   const options = `${rows} requests: [{}, {}],`;
   const report = netsplit(1, ['verify', write_endpoint(add_credit(''), options)]);
   assert.match(report, /route\.ts:6[^]*route\.ts:7/);
-  netsplit(0, ['verify', write_endpoint(add_credit('FOR UPDATE'), options)]);
+  netsplit(0, ['verify', write_endpoint(add_credit('FOR UPDATE'), options), '--runs', '100']);
 });
 
 test('only a project for Prisma 5 or 6 has middleware and the target of a unique violation', () => {

@@ -73,7 +73,7 @@ test('a mistake in the test file or the project gets one message', () => {
   for (const [file, message] of [
     [() => write_test('missing.ts'), /^netsplit: test\.ts: the route "\.\/missing\.ts" is not a file/],
     [() => write_handler('', { options: 'event: [],' }), /webhook\(\) has no "event": expected one of events, route/],
-    [() => write_handler('prisma;', { options: 'rows: { User: [{ plan: "GOLD" }] },' }), /rows: User\.plan must be one of FREE, PRO/],
+    [() => write_handler('prisma;', { options: 'rows: { User: [{ plan: "GOLD" }] },' }), /rows: User\.plan is "GOLD".* one of FREE, PRO/],
     [() => write_handler('', { options: 'replace: { resent: {} },' }), /replace lists "resent", which the handler does not import/],
     [() => write_handler('left();', { top: 'import { left } from "left-out";' }), /route\.ts:1: cannot find the module "left-out"/],
     [() => write_handler('', { options: 'procedures: {},' }), /procedures no longer exists, because the functions in your migrations run/],

@@ -58,6 +58,22 @@ test("Neon's HTTP interface runs statements and transactions", () => {
 
 const pg = 'import pg from "pg"; const pool = new pg.Pool();';
 
+test('a statement that waits for a connection keeps its own line', () => {
+  const body = `const [{ rows }] = await Promise.all([pool.query("select coins from wallets"),
+    pool.query("select 1")]);
+    await pool.query("update wallets set coins = $1", [rows[0].coins + 1]);`;
+  assert.match(verify(1, pg.replace('Pool()', 'Pool({ max: 1 })'), body), /route\.ts:3: pool\.query\(select coins[^]*route\.ts:4: pool\.query\(select 1/);
+});
+
+test("a response's Location is compared, and a pass names a deadlock", () => {
+  const redirect = `await pool.query("update wallets set coins = coins + 1");
+    return Response.redirect("https://example.com/" + (await pool.query("select coins from wallets")).rows[0].coins);`;
+  assert.match(verify(1, pg, redirect), /request \d\.location is "https:..example.com.2"/);
+  const upgrade = `const db = await pool.connect();
+    for (const sql of ["begin", "select from wallets for share", "update wallets set coins = coins + 1", "commit"]) await db.query(sql);`;
+  assert.match(verify(0, pg, upgrade), /^Assumed .*a request may fail with a deadlock/m);
+});
+
 test('two single statements can both run before either commits', () => {
   const insert = 'await pool.query("insert into wallets select coalesce(max(id), 0) + 1 from wallets having count(*) < 2");';
   assert.match(verify(1, pg, insert, { schema: 'create table wallets (id int);' }), /wallets has \{id=2\}/);

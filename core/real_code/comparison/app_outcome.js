@@ -62,7 +62,8 @@ export const run_of = ({ parts }, sender, ignore) => {
   for (const [number, response] of responses.filter(
     ([, one]) => is_success(one) || netsplitHost.referenceRun,
   )) {
-    const fields = Object.entries({ status: response.status, body: response.body }).filter(
+    const { status, body, location = null } = { ...response };
+    const fields = Object.entries({ status, body, location }).filter(
       ([name]) => !ignore.includes(name),
     );
     places[`request ${number}`] = [

@@ -121,8 +121,7 @@ const option_for = (difference, cause) => {
   const { place, column, record } = difference;
   // The part of a key from its first number onwards is usually an id or a time.
   if (place === 'redis') return ['ignore', `redis.${record.id.replace(/[a-z\d]*\d[^]*/i, '*')}`];
-  if (is_response(place))
-    return ['ignore', column === 'body' || column === 'status' ? column : place];
+  if (is_response(place)) return ['ignore', column && column !== 'succeeded' ? column : place];
   // A request that fails for good may be left out of the reference run, and so may all its calls.
   return cause === 'failsCleanly' && place.endsWith('()')
     ? ['ignore', place]

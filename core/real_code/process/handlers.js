@@ -8,7 +8,7 @@ import { call_node_handler } from './node_handlers.js';
 import { define_deno, served } from './served.js';
 
 /** @typedef {import('./incoming.js').Incoming} Incoming */
-/** @typedef {{ status: number, body: string }} Reply */
+/** @typedef {{ status: number, body: string, location?: string }} Reply */
 
 /** @type {{ module: Record<string, any>, server?: typeof served[0] }[]} */
 const loaded = [];
@@ -36,7 +36,8 @@ async function call_fetch_handler(handler, { url, method, headers, body, params 
     ? handler.fetch(request, process.env, { waitUntil() {} })
     : handler(request, { params: Object.assign(Promise.resolve(params), params) }));
   if (!(response instanceof Response)) throw new Error('the handler returns no Response');
-  return { status: response.status, body: await response.text() };
+  const location = response.headers.get('location') ?? undefined;
+  return { status: response.status, body: await response.text(), location };
 }
 
 /** @param {Incoming} incoming */

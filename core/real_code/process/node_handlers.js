@@ -57,7 +57,8 @@ function add_next_helpers(request, response, { url, headers, body, params }, con
     json: (/** @type {unknown} */ value) => void response.end(JSON.stringify(value)),
     send: (/** @type {unknown} */ value) =>
       void response.end(typeof value === 'string' ? value : JSON.stringify(value)),
-    redirect: () => response.writeHead(307).end(),
+    redirect: (/** @type {unknown[]} */ ...given) =>
+      response.writeHead(307, { location: given.at(-1) }).end(),
   });
 }
 

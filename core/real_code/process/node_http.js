@@ -52,7 +52,11 @@ export const exchange = ({ url, method, headers, body }, listener) =>
     };
     http
       .request(url.replace(/^https/, 'http'), /** @type {any} */ (options), async (response) =>
-        resolve({ status: response.statusCode ?? 0, body: await text(response) }),
+        resolve({
+          status: response.statusCode ?? 0,
+          body: await text(response),
+          location: response.headers.location,
+        }),
       )
       .on('error', reject)
       .end(body);

@@ -25,7 +25,7 @@ function note_caught(error) {
 }
 Object.assign(globalThis, { netsplitCaught: note_caught });
 
-/** @type {{ request: ActiveRequest, id: number, status: number, body: string }[]} */
+/** @type {({ request: ActiveRequest, id: number } & import('./handlers.js').Reply)[]} */
 const responses = [];
 /** @type {Promise<void> | undefined} */
 let loading;
@@ -43,7 +43,7 @@ async function load() {
   host.is_loading = false;
 }
 
-/** @type {(number: number, request: ActiveRequest) => Promise<{ status: number, body: string }>} */
+/** @type {(number: number, request: ActiveRequest) => Promise<import('./handlers.js').Reply>} */
 async function response_to(number, request) {
   await (loading ??= load());
   try {
@@ -114,7 +114,7 @@ export function finish() {
   test.trial?.finish();
   if (host.refusal !== null)
     return JSON.stringify([{ refusal: masked(host.refusal).replace(/\s+/g, ' ') }]);
-  for (const { request, id, status, body } of responses.splice(0)) {
+  for (const { request, id, status, body, location } of responses.splice(0)) {
     const { report } = request;
     const unfinished = [...host.calls.values()]
       .filter((call) => call.request === request)
@@ -123,6 +123,7 @@ export function finish() {
     const response = {
       status,
       _body: test.options.requests && body,
+      location: test.options.requests && location,
       _disturbed: [...new Set([...request.failed_calls.values(), ...unfinished])].sort(),
       _retried: request.has_retried,
       _draws: request.has_drawn,

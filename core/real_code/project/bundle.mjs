@@ -16,7 +16,7 @@ import {
 } from './input.mjs';
 import { generated, is_library, provide_platform, replace_modules, runtime } from './modules.mjs';
 import { provide_prisma } from './prisma_modules.mjs';
-import { adapt_redis_clients } from './redis_clients.mjs';
+import { adapt_queued_calls } from './queued_calls.mjs';
 import { database_of } from '../process/databases.js';
 
 /**
@@ -171,7 +171,7 @@ export async function bundle_project(tools, project, absent = []) {
       }));
     provide_prisma(build, tools, project.prisma_schema, clients);
     provide_platform(build, tools, absent);
-    adapt_redis_clients(build);
+    adapt_queued_calls(build);
     load_own_files(build, tools, project, own_files);
   };
   // Only this format allows a module to await at its top level.

@@ -29,6 +29,8 @@ import { ProjectHost } from './project_host.mjs';
 
 /** @typedef {import('./bundle.mjs').Bundle} Bundle */
 /** @typedef {import('./prisma_schema.mjs').Schema} PrismaSchema */
+/** @typedef {import('../test_file/test_options.mjs').Options} Options */
+/** @typedef {import('../test_file/test_options.mjs').Target} Target */
 /** @typedef {import('./tools.mjs').Tools} Tools */
 
 /**
@@ -84,6 +86,56 @@ function is_query(callee, { clients }, prisma) {
   return clients.has('sql') && /^(query|sql)$/.test(method);
 }
 
+/** @param {Bundle} bundle */
+const own_code_of = ({ own_files }) => own_files.map(({ source }) => source).join('\n');
+
+/**
+ * What the folder "simulation" must know about the test and its code.
+ * @param {{ options: Options, targets: Target[], stripe: ReturnType<typeof stripe_history>, is_from_stripe: boolean }} test
+ * @param {Bundle} bundle
+ * @param {PrismaSchema | null} prisma_schema
+ * @param {Record<string, number>} file_offsets
+ */
+function description_of(test, bundle, prisma_schema, file_offsets) {
+  const { options, targets, stripe, is_from_stripe } = test;
+  const { clients } = bundle;
+  const own_code = own_code_of(bundle);
+  const order = event_order(options.events ?? [], stripe.events, /\bcreated\b/.test(own_code));
+  const has_stripe = is_from_stripe || clients.has('stripe') || own_code.includes('api.stripe.com');
+  const has_hosts = Object.keys(options.responses ?? {}).some((route) => route.includes('://'));
+  return {
+    targets: targets.map(({ callee, label, repeats }, i) => ({
+      callee,
+      label,
+      repeats,
+      created: stripe.events[i]?.created,
+      ...order[i],
+    })),
+    is_from_stripe,
+    stripe: has_stripe ? stripe.summaries : null,
+    has_services: Object.keys(options.replace ?? {}).length > 0 || has_hosts,
+    has_http_calls: has_stripe || has_hosts,
+    store: [
+      ...['prisma', 'supabase', 'sql', 'redis'].filter((name) => clients.has(name)),
+      'process',
+    ][0],
+    // Prisma changes such a column with every write, even with one that changes nothing else.
+    updateTimes: (prisma_schema?.models ?? []).flatMap((model) =>
+      model.fields
+        .filter((field) => field.is_updated_at)
+        .map((field) => `${model.name}.${field.name}`),
+    ),
+    reads_clock: /\bnew Date\(\)|\bDate\.now\(/.test(own_code),
+    calls: bundle.own_files
+      .flatMap(({ name, chains }) =>
+        chains
+          .filter(({ callee, is_awaited }) => is_awaited && is_query(callee, bundle, prisma_schema))
+          .map(({ offset }) => file_offsets[name] + offset),
+      )
+      .sort((a, b) => a - b),
+  };
+}
+
 /** @type {(tools: Tools, file: string, design: string) => Promise<{ script: string, host: ProjectHost }>} */
 export async function open_project(tools, file, design) {
   if (process.platform === 'win32')
@@ -134,8 +186,7 @@ export async function open_project(tools, file, design) {
     prisma_schema ? prisma_assets(tools) : {},
   );
 
-  const own_code = bundle.own_files.map(({ source }) => source).join('\n');
-  const uses_supabase = clients.has('supabase') || own_code.includes('/rest/v1');
+  const uses_supabase = clients.has('supabase') || own_code_of(bundle).includes('/rest/v1');
   const users = (options.requests ?? []).flatMap((/** @type {any} */ { user }) => user?.id ?? []);
   const database = {
     route: routes[0],
@@ -176,43 +227,17 @@ export async function open_project(tools, file, design) {
   // A row that a migration inserts may appear in a finding.
   host.secrets = secrets_in((postgres?.files ?? []).map(read_source).join('\n'), {});
 
-  const order = event_order(options.events ?? [], stripe.events, /\bcreated\b/.test(own_code));
-  const has_stripe = is_from_stripe || clients.has('stripe') || own_code.includes('api.stripe.com');
-  const has_hosts = Object.keys(options.responses ?? {}).some((route) => route.includes('://'));
   const project = {
-    targets: targets.map(({ callee, label, repeats }, i) => ({
-      callee,
-      label,
-      repeats,
-      created: stripe.events[i]?.created,
-      ...order[i],
-    })),
-    is_from_stripe,
-    stripe: has_stripe ? stripe.summaries : null,
+    ...description_of(
+      { options, targets, stripe, is_from_stripe },
+      bundle,
+      prisma_schema,
+      file_offsets,
+    ),
     postgres: postgres?.initial,
     real_redis: redis,
-    has_services: replaced.length > 0 || has_hosts,
-    has_http_calls: has_stripe || has_hosts,
-    store: [
-      ...['prisma', 'supabase', 'sql', 'redis'].filter((name) => clients.has(name)),
-      'process',
-    ][0],
-    // Prisma changes such a column with every write, even with one that changes nothing else.
-    updateTimes: (prisma_schema?.models ?? []).flatMap((model) =>
-      model.fields
-        .filter((field) => field.is_updated_at)
-        .map((field) => `${model.name}.${field.name}`),
-    ),
     assumptions: [...bundle.assumptions, ...(postgres?.assumptions ?? [])],
     has_masks: secrets.length > 0,
-    reads_clock: /\bnew Date\(\)|\bDate\.now\(/.test(own_code),
-    calls: bundle.own_files
-      .flatMap(({ name, chains }) =>
-        chains
-          .filter(({ callee, is_awaited }) => is_awaited && is_query(callee, bundle, prisma_schema))
-          .map(({ offset }) => file_offsets[name] + offset),
-      )
-      .sort((a, b) => a - b),
   };
   // The command line memoises answers under this id, so it covers all that they depend on.
   const id = hash_of([

@@ -45,6 +45,7 @@ import { statement_kinds } from './sql_text.mjs';
  * @property {string} [reply]  its hash
  * @property {string} [summary]  of the reply
  * @property {string[][]} [replaced]  the rows that a commit has removed and added
+ * @property {boolean} [is_deadlock]  the statement was its victim
  * @property {string} [doubt]  why no proof can rest on this step
  */
 
@@ -262,6 +263,7 @@ export class PostgresSteps {
       sessions: sessions.map(({ was, status }) => ({ was, status })),
       replaced,
       doubt,
+      is_deadlock: reply?.error?.code === '40P01',
       ...(reply && { reply: this.#contents.add(reply), summary: summary_of(reply) }),
     };
   }

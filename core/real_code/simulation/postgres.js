@@ -1,5 +1,6 @@
 // The node for a real PostgreSQL. Its data and its sessions are hashes, and each of its steps is a
 // question to core/real_code/servers/postgres_steps.mjs. The node decides when a session continues.
+import { remarks } from 'netsplit/parts/outcomes.js';
 import { Part } from 'netsplit/parts/part.js';
 import { with_replaced_words } from '../comparison/app_outcome.js';
 import { ask, withhold_proof } from './recorded.js';
@@ -27,6 +28,13 @@ const readable = (row) =>
       .filter(([column]) => !/^updated_?at$/i.test(column))
       .map(([column, value]) => [column, value?.decimal ?? value]),
   );
+
+/** @type {(key: string[], rows: TableRow[]) => [unknown, TableRow][]} Without a key, rows are numbered. */
+const by_key = (key, rows) =>
+  rows.map(readable).map((row, i) => {
+    const values = key.map((column) => row[column]);
+    return [values.length > 1 ? values.join(', ') : (values[0] ?? i + 1), row];
+  });
 
 export class Postgres extends Part {
   static shape = 'storage';
@@ -89,8 +97,16 @@ export class Postgres extends Part {
       kind,
       payload,
     };
-    const { state, data, sessions, replaced, reply, summary, doubt } = ask('postgres', question);
+    const { state, data, sessions, replaced, reply, summary, doubt, is_deadlock } = ask(
+      'postgres',
+      question,
+    );
     if (doubt) withhold_proof(doubt);
+    if (is_deadlock)
+      netsplitHost.remark(
+        remarks.assumption,
+        'a request may fail with a deadlock, as some runs do',
+      );
     this._state = state === data ? '' : state;
     this._sessions = sessions.map((/** @type {any} */ { was, status }) => ({
       name: names[was],
@@ -129,20 +145,13 @@ export class Postgres extends Part {
   static publicState(postgres, other = postgres) {
     /** @type {Record<string, Map<unknown, TableRow>>} */
     const tables = {};
-    /** @type {(key: string[], row: TableRow) => unknown} */
-    const id_of = (key, row) =>
-      key.length === 1
-        ? readable(row)[key[0]]
-        : Object.values(readable(row))
-            .slice(0, key.length || undefined)
-            .join(', ');
     // A row that only the other state has changed still has its initial values here.
     for (const { table, key, removed } of changed_tables(other))
-      tables[table] = new Map(removed.map((row) => [id_of(key, row), readable(row)]));
+      tables[table] = new Map(by_key(key, removed));
     for (const { table, key, removed, added } of changed_tables(postgres)) {
       const rows = (tables[table] ??= new Map());
-      for (const row of removed) rows.delete(id_of(key, row));
-      for (const row of added) rows.set(id_of(key, row), readable(row));
+      for (const [id] of by_key(key, removed)) rows.delete(id);
+      for (const [id, row] of by_key(key, added)) rows.set(id, row);
     }
     return tables;
   }

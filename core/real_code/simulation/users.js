@@ -9,7 +9,7 @@ export const expiry_of_keys = -2;
 export class Users extends Sender {
   static responseTimeout = '50s';
 
-  /** @type {Record<string, { status: number, body?: string }>} The first success of each request, or else its latest response. */
+  /** @type {Record<string, { status: number, body?: string, location?: string }>} The first success of each request, or else its latest response. */
   responses = {};
   _waited_s = 0;
 
@@ -65,13 +65,18 @@ export class Users extends Sender {
       remark === 'late' ? '' : remark,
       calls_before_stall,
     );
-    const { status, body, failed } = response;
+    const { status, body, location, failed } = response;
     // A reference run repeats a request in order to show the response to the duplicate.
     if (
       !is_success(this.responses[number_of(value)]) ||
       (netsplitHost.referenceRun && is_success(response))
     )
-      this.responses[number_of(value)] = { status, body, ...(failed && { failed }) };
+      this.responses[number_of(value)] = {
+        status,
+        body,
+        ...(location && { location }),
+        ...(failed && { failed }),
+      };
     return response;
   }
 

@@ -147,7 +147,7 @@ async function explanation({ admin, catalog }, table, rows, error) {
     }
   }
   const advice = {
-    23505: ' The rows that the migrations insert are already there.',
+    23505: ' Check the other rows, and those that a migration inserts.',
     23514: ' Write the columns of that check, since a placeholder may violate it.',
   }[Number(error.code)];
   return `: ${error.message}.${error.detail ? ` ${error.detail}` : ''}${advice ?? ''}`;

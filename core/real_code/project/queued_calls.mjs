@@ -1,5 +1,5 @@
-// Adapts ioredis and node-redis. They report each command to process/redis_socket.js when they
-// queue it, because only then is the calling line of the project known.
+// Adapts the clients that queue a call and send it later, on behalf of other code. Only when they
+// queue it are the request and the calling line of the project known.
 
 import { readFileSync } from 'node:fs';
 
@@ -13,8 +13,28 @@ const queueing_methods = [
   ],
 ];
 
+/** @type {[file: RegExp, code: string][]} A callback of pg keeps the context of its caller. */
+const bound_callbacks = [
+  [
+    /node_modules.pg-pool.index\.js$/,
+    `const { connect } = Pool.prototype;
+    Pool.prototype.connect = function (done) { return connect.call(this, done && bind(done)); };`,
+  ],
+  [
+    /node_modules.pg.lib.query\.js$/,
+    `module.exports = class extends Query {
+      constructor(...given) { super(...given); this.submit = bind(this.submit.bind(this)); } };`,
+  ],
+];
+
 /** @param {any} build */
-export function adapt_redis_clients(build) {
+export function adapt_queued_calls(build) {
+  for (const [filter, code] of bound_callbacks) {
+    const bind = 'const bind = (run) => require("node:async_hooks").AsyncResource.bind(run);';
+    build.onLoad({ filter }, (/** @type {{ path: string }} */ { path }) => ({
+      contents: `${readFileSync(path, 'utf8')}\n;{ ${bind} ${code} }`,
+    }));
+  }
   for (const [filter, method, name] of queueing_methods) {
     const wrapper = `;{ const original = ${method}; ${method} = function (...given) {
       netsplitRedisCall(${name}); return original.apply(this, given); }; }`;
