@@ -128,10 +128,11 @@ matrix_proofs() {
 # Node runs the tests directly, because a long run can exceed ctest's time limit.
 matrix_servers() {
   local name
-  need servers
+  need postgres servers
   build dev --target netsplit
-  for name in redis etcd postgres; do
-    NETSPLIT_LONG=1 NETSPLIT=$PWD/build/dev/netsplit node "tests/parts/${name}_test.mjs" | tee "$(log servers)"
+  for name in core/real_code tests/project/shop; do (cd "$name" && npm ci --ignore-scripts); done
+  for name in parts/{redis,etcd,postgres} project/{unit/postgres_steps,fixes}; do
+    NETSPLIT_LONG=1 NETSPLIT=$PWD/build/dev/netsplit node "tests/${name}_test.mjs" | tee "$(log servers)"
     note_skipped servers "$(log servers)"
   done
 }

@@ -13,7 +13,7 @@ const causes = {
 };
 
 for (const [cause, [property, why, property_of_wrong_fix, events = '']] of Object.entries(causes)) {
-  const verify = (status, version) => netsplit(status, ['verify', '--runs', '300', write_test('app/api/causes/route.ts', `${events}
+  const verify = (status, version) => netsplit(status, ['verify', '--runs', status === 0 ? '300' : '50', write_test('app/api/causes/route.ts', `${events}
     env: { STRIPE_SECRET_KEY: "sk_test_key", STRIPE_WEBHOOK_SECRET: "whsec_test", CAUSE: "${cause}", VERSION: "${version}" },`)]);
 
   test(`${cause}: the bug is found, with its cause and the user's lines`, () => {

@@ -124,9 +124,9 @@ for (const { fix, wrong, right, top = '', options = '', right_options = '' } of 
     return netsplit(status, ['verify', file, ...words]);
   };
   test(`the fix ${fix} is recommended, and passes`, () => {
-    const report = verify(1, wrong, '', '--runs', '100');
+    const report = verify(1, wrong, '', '--runs', '50');
     assert.ok(report.includes(`Fix: ${text_of(fix)}\n`), report);
-    verify(0, right, right_options, ...process.env.NETSPLIT_LONG ? ['--finish'] : ['--runs', options.startsWith('events') ? '300' : '100']);
+    verify(0, right, right_options, ...process.env.NETSPLIT_LONG ? ['--finish'] : ['--runs', '60']);
   });
 }
 

@@ -16,7 +16,9 @@ const functions_query = `
     provolatile AS volatility, pg_get_functiondef(p.oid) AS definition
   FROM pg_proc p JOIN pg_language l ON l.oid = prolang
   WHERE p.oid >= 16384 AND prokind IN ('f', 'p') AND probin IS NULL
-    AND pronamespace NOT IN ('pg_catalog'::regnamespace, 'netsplit'::regnamespace)`;
+    AND pronamespace NOT IN ('pg_catalog'::regnamespace, 'netsplit'::regnamespace)
+    -- schema.mjs has replaced these random functions of extensions.
+    AND NOT (prosqlbody IS NOT NULL AND proname ~ '^(gen_random|uuid_generate)_')`;
 
 const traits_query = `SELECT
   concat((SELECT string_agg(setconfig::text, ' ') FROM pg_db_role_setting),
