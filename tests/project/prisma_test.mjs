@@ -1,7 +1,9 @@
 // Runs handlers that use the real Prisma client, as written for Prisma 6 and for Prisma 7.
 import assert from 'node:assert/strict';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import test from 'node:test';
-import { netsplit, printed, read, write, write_endpoint } from './harness.mjs';
+import { folder, netsplit, printed, read, write, write_endpoint } from './harness.mjs';
 
 const rows = 'rows: { User: [{ id: "a", email: "a@example.com" }] },';
 const route = (body) => `import { Plan, Prisma, PrismaClient } from "@prisma/client";
@@ -53,4 +55,16 @@ test('generated ids differ between processes, and replay exactly', () => {
   const ids = printed(file);
   assert.equal(new Set(ids).size, 4);
   assert.deepEqual(printed(file), ids);
+});
+
+test("a property sees an enum's value under Prisma's name", () => {
+  rmSync(join(folder, 'supabase'), { recursive: true });
+  write('mapped/schema.prisma', `datasource db {\n  provider = "postgresql"\n}\nenum State {\n  OPEN @map("open")\n  PAID @map("paid")\n}
+model Cart {\n  id Int @id\n  state State\n}`);
+  const file = write_endpoint(`import { PrismaClient } from "@prisma/client";
+export const POST = async () => Response.json(await new PrismaClient().cart.updateMany({ data: { state: "PAID" } }));`,
+  'schema: "mapped/schema.prisma", rows: { Cart: [{ id: 1, state: "OPEN" }] },');
+  write(file, `${read(file)}
+export const always = { unpaid: ({ parts }) => parts.db.rows("Cart")[0].state === "PAID" ? "It is paid." : undefined };`);
+  assert.match(netsplit(1, ['verify', file, '--runs', '10', '--property', 'unpaid']), /It is paid\./);
 });

@@ -63,7 +63,7 @@ export const fixes = {
       'because two can share a second.',
     handlesConcurrency:
       'Let the database decide instead of reading first: put the condition into the update with .eq() and ' +
-      'check the rows that .select() returns, or do the arithmetic in a database function.',
+      'check the rows that .select() returns, or use a database function that reads with FOR UPDATE.',
     reportsFailures:
       'supabase-js returns its errors instead of throwing them. Await each call, check its error, and respond with 500.',
     replaced:

@@ -11,6 +11,7 @@
  * @property {boolean} is_nullable
  * @property {boolean} has_default  or is an identity
  * @property {boolean} is_generated  GENERATED ALWAYS AS (expression)
+ * @property {{ name: string, dbName: string | null }[]} [enum_values]  Prisma may rename them
  * @property {string[]} [choices]  the values of an enum, or those that CHECK (... IN ...) allows
  */
 /**
@@ -163,7 +164,12 @@ export async function read_catalog(admin, prisma_schema) {
     else if (prisma_schema?.models.some(({ name }) => name === table.label))
       table.label = `${table.schema}.${table.name}`;
     for (const column of table.columns) {
-      column.label = model?.fields.find((one) => one.column === column.name)?.name ?? column.name;
+      const field = model?.fields.find((one) => one.column === column.name);
+      column.label = field?.name ?? column.name;
+      const values = prisma_schema?.datamodel.enums.find(
+        ({ name }) => name === field?.type,
+      )?.values;
+      if (values) column.enum_values = values;
       const choices = column.checks.map(choices_of).find(Boolean);
       if (choices) column.choices = choices;
       delete column.checks;

@@ -51,6 +51,12 @@ function plain_value(text, type) {
 /** @param {Table} table  whose rows exclude those of the tables that inherit from it */
 const own_rows = ({ sql, partitions }) => (partitions.length > 0 ? sql : `ONLY ${sql}`);
 
+/** @type {(value: unknown, names: import('./catalog.mjs').Column['enum_values']) => unknown} */
+function renamed(value, names) {
+  if (names && Array.isArray(value)) return value.map((one) => renamed(one, names));
+  return names?.find(({ dbName }) => dbName !== null && dbName === value)?.name ?? value;
+}
+
 export class PostgresData {
   /** @type {Set<number>} The tables that may differ from `#restored`, even if only in their layout. */
   #dirty = new Set();
@@ -235,9 +241,9 @@ export class PostgresData {
         types: { getTypeParser: () => String },
       });
       for (const [i, row] of unknown.entries()) {
-        const values = table.columns.map(({ label, base_type }, j) => [
+        const values = table.columns.map(({ label, base_type, enum_values }, j) => [
           label,
-          texts[i][j] && plain_value(texts[i][j], base_type),
+          texts[i][j] && renamed(plain_value(texts[i][j], base_type), enum_values),
         ]);
         this.#records.set(oid + row, Object.fromEntries(values));
       }

@@ -3,6 +3,7 @@
 // scheduling a job, are left out, and each of those becomes an assumption of the verdict.
 
 import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { InputError, project_root, relative_path } from '../project/input.mjs';
 import * as migrations from '../project/migrations.mjs';
 import { prisma_drift, prisma_sql, read_prisma_schema } from '../project/prisma_schema.mjs';
@@ -229,7 +230,12 @@ export async function create_schema(tools, postgres, { route, path, ...project }
 
     const file = prisma.files[0][0];
     const sql = await (found.length
-      ? prisma_drift(tools, prisma, owner)
+      ? prisma_drift(tools, prisma, owner).catch(({ message }) => {
+          throw new InputError(
+            `the migrations in ${relative_path('', dirname(found[0].file))} lack a part of ${relative_path('', file)}, ` +
+              `which Prisma cannot add (${message.split('\n')[0]}); name a complete SQL file with the option schema`,
+          );
+        })
       : prisma_sql(tools, prisma));
     await apply(tools, session, { file, sql, is_generated: true });
     if (found.length > 0) {

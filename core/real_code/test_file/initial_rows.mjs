@@ -9,7 +9,6 @@ import { column_sequences, model_of } from '../servers/catalog.mjs';
 /** @typedef {import('../servers/catalog.mjs').Table} Table */
 /** @typedef {import('../servers/catalog.mjs').Column} Column */
 /** @typedef {import('../project/prisma_schema.mjs').Schema} PrismaSchema */
-/** @typedef {{ name: string, dbName: string | null }} EnumValue */
 /** @typedef {import('../servers/postgres_server.mjs').Client} Client */
 /** @typedef {Record<string, unknown>} Row  by the labels of the columns */
 /**
@@ -84,7 +83,7 @@ function text_of(value, type) {
   return type.startsWith('json') || typeof value === 'object' ? JSON.stringify(value) : `${value}`;
 }
 
-/** @type {(value: unknown, names?: EnumValue[]) => unknown} Prisma may rename an enum's values. */
+/** @type {(value: unknown, names: Column['enum_values']) => unknown} Prisma may rename an enum's values. */
 function stored(value, names) {
   if (names && Array.isArray(value)) return value.map((item) => stored(item, names));
   return names?.find(({ name }) => name === value)?.dbName ?? value;
@@ -155,17 +154,11 @@ async function explanation({ admin, catalog }, table, rows, error) {
 
 /** @type {(context: Context, table: Table, given: Row[]) => Promise<void>} */
 async function insert(context, table, given) {
-  const { admin, prisma_schema } = context;
+  const { admin } = context;
   const rows = await completed(context, table, given);
-  const enums = new Map(
-    model_of(prisma_schema, table)?.fields.map(({ column, type }) => [
-      column,
-      prisma_schema?.datamodel.enums.find(({ name }) => name === type)?.values,
-    ]),
-  );
   const literal = (/** @type {Row} */ row, /** @type {Column} */ column) => {
     if (row[column.label] === undefined) return 'DEFAULT';
-    const value = stored(row[column.label], enums.get(column.name));
+    const value = stored(row[column.label], column.enum_values);
     const text = text_of(value, column.base_type);
     if (text !== null) return admin.escapeLiteral(text);
     return column.base_type.startsWith('json') && !column.is_nullable ? "'null'" : 'NULL';

@@ -205,7 +205,7 @@ test('rows get defaults, placeholders and parents, and sequences continue after 
     [{ orders: [{ colour: 1 }] }, /a row of orders has no "colour"/],
     [{ orders: [{ data: new Date(0) }] }, /orders\.data is a Date/],
     [{ orders: {} }, /must be a list of rows/],
-    [{ plans: [{ id: 1 }] }, /already exists.*migrations/],
+    [{ plans: [{ id: 1 }] }, /already exists.*a migration/],
     [{ order: [] }, /has no "order"/],
   ])
     await assert.rejects(insert(given), message);
