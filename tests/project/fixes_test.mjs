@@ -1,5 +1,5 @@
 // Each fix that a report recommends: a handler that gets this advice, and the handler that follows it.
-// With NETSPLIT_LONG=1, each right handler meets every single fault.
+// Each right handler meets a sample of the single faults, or with NETSPLIT_LONG=1 all of them.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
@@ -126,7 +126,10 @@ for (const { fix, wrong, right, top = '', options = '', right_options = '' } of 
   test(`the fix ${fix} is recommended, and passes`, () => {
     const report = verify(1, wrong, '', '--runs', '50');
     assert.ok(report.includes(`Fix: ${text_of(fix)}\n`), report);
-    verify(0, right, right_options, ...process.env.NETSPLIT_LONG ? ['--finish'] : ['--runs', '60']);
+    if (process.env.NETSPLIT_LONG) return void verify(0, right, right_options, '--finish');
+    const sampled = verify(0, right, right_options, '--runs', '60', '--allow-undecided');
+    assert.match(sampled, /^(Done|Not finished)/);
+    assert.doesNotMatch(sampled, /^[✗?] /m);
   });
 }
 
