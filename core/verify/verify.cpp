@@ -323,6 +323,7 @@ class Verifier {
     };
     if (!may_finish()) return;
     const std::int64_t usual_ms = std::exchange(*control_.deadline_ms, request_.finishing_ms_max);
+    if (has_project(scenario_.setup.code)) *control_.deadline_ms += project_proof_ms;
     findings_.set_limits(control_);
     variations_->begin_finishing();
     if (is_wanted() && variation_plans_ < 2) variations_->plan(exercised(coverage()));
