@@ -107,16 +107,17 @@
   /** @type {(role: any, name: string, content: Record<string, any>) => unknown[]} */
   const message = (role, name, content) => {
     const { "_#call": call = 0, "_#wait": ending, ...fields } = content;
+    const is_for_real_server = netsplitHost.project !== "" && "_payload" in fields;
     if (ending === endings.nothing) return [kinds.result, call, "", "", false];
     if (ending === endings.value) return [kinds.result, call, literal(fields.value), "", false];
-    if (ending === endings.record && "_payload" in fields)  // the hash of a real server's reply
+    if (ending === endings.record && is_for_real_server)
       return [kinds.result, call, fields.summary ?? literal(fields.value), "", false];
     if (ending === endings.record) return [kinds.result, call, literal(fields), "", false];
     if (ending === endings.failure)
       return [kinds.failure, call, `Failure(${literal(fields.code)})`, "", false];
     const is_statement = "connect" in role && "tx" in fields && "isolation" in (role.options ?? {});
     let transaction = is_statement ? literal(fields.tx) : "";
-    if ("_payload" in fields && fields._continues) transaction = fields._connection;
+    if (is_for_real_server && fields._continues) transaction = fields._connection;
     if (is_statement) delete fields.tx;
     const kind = call > 0 ? kinds.request : kinds.one_way;
     // A user's own part cannot declare its reads, so the names of the built-in ones count.
