@@ -16,7 +16,7 @@ namespace netsplit::cli {
 namespace {
 
 // Does all that the window does with a finding. Returns the quoted places, such as "route.ts:9".
-std::set<std::string> inspect(const Scenario& found) {
+std::set<std::string> replay_as_window_does(const Scenario& found) {
   std::set<std::string> places;
   const Result<HeadlessRun> run = run_headless(
       found, [](const Session& session, const Trace&, EventIndex) { session.views(nullptr, {}); });
@@ -65,7 +65,7 @@ Scenario with_recorded_answers(const Scenario& found) {
   const std::string unique_id = std::string(id) + "\t" + std::to_string(++recordings);
   std::set<std::string> places;
   const std::string answers = script::ProjectAnswers::of(id)->record(
-      [&] { places = inspect(with_code(found, code + unique_id + "\n")); });
+      [&] { places = replay_as_window_does(with_code(found, code + unique_id + "\n")); });
   keep_only_lines(code, places);
   return with_code(found, code + answers + "\n");
 }

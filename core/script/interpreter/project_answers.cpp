@@ -24,7 +24,7 @@ auto find_project(std::string_view id) {
                       [&](const auto& one) { return one.first == id; });
 }
 
-std::string_view take_field(std::string_view& line) {
+std::string_view next_field(std::string_view& line) {
   const std::string_view field = line.substr(0, line.find(separator));
   line.remove_prefix(std::min(field.size() + 1, line.size()));
   return field;
@@ -46,19 +46,19 @@ void ProjectAnswers::connect(std::string_view id, Ask ask) {
 
 std::shared_ptr<ProjectAnswers> ProjectAnswers::of(std::string_view line) {
   const std::lock_guard lock(projects_guard);
-  if (const auto known = find_project(take_field(line)); known != projects.end())
+  if (const auto known = find_project(next_field(line)); known != projects.end())
     return known->second;
   auto saved = std::make_shared<ProjectAnswers>();
   while (!line.empty()) {
-    const std::string_view digits = take_field(line);
+    const std::string_view digits = next_field(line);
     std::uint64_t hash = 0;
     std::from_chars(digits.data(), digits.data() + digits.size(), hash, 16);
-    saved->answers_.emplace(hash, take_field(line));
+    saved->answers_.emplace(hash, next_field(line));
   }
   return saved;
 }
 
-bool ProjectAnswers::is_saved(std::string_view line) { return take_field(line) == saved_id; }
+bool ProjectAnswers::is_saved(std::string_view line) { return next_field(line) == saved_id; }
 
 Result<std::string> ProjectAnswers::answer(std::string_view question) {
   Hasher hasher;
