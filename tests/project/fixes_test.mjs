@@ -15,7 +15,7 @@ const imports = {
       const tx = await db.connect();
       try { await tx.query("BEGIN"); await run(tx); await tx.query("COMMIT"); tx.release(); } catch (error) { tx.release(true); throw error; }
     }`,
-  supabase: 'import { createClient } from "@supabase/supabase-js"; const db = createClient("https://test.supabase.co", "key");',
+  supabase: 'import { createClient } from "@supabase/supabase-js"; const db = createClient("https://test.supabase.co", "sb_secret_test");',
   redis: 'import Redis from "ioredis"; const redis = new Redis();',
   replacement: 'import { crm } from "crm";',
 };
