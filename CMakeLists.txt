@@ -2,7 +2,7 @@
 #
 # Sources are assigned to targets by folder, so a new file needs no line here. docs/building.md describes the presets.
 cmake_minimum_required(VERSION 4.4)
-project(netsplit VERSION 0.6.0 LANGUAGES C CXX
+project(netsplit VERSION 0.7.0 LANGUAGES C CXX
   DESCRIPTION "A deterministic laboratory for distributed systems")
 
 option(NETSPLIT_REQUIRE_CLI "Fail when the command line cannot be built" ${PROJECT_IS_TOP_LEVEL})

@@ -1,4 +1,4 @@
-# Pushing a tag such as v0.6.0 builds the packages and attaches them to a release of that name.
+# Pushing a tag such as v0.7.0 builds the packages and attaches them to a release of that name.
 name: release
 on:
   push: { tags: ["v[0-9]+.[0-9]+.[0-9]+"] }

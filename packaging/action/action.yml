@@ -8,7 +8,7 @@ inputs:
     description: Options for `netsplit verify`, separated by spaces. The default gives the same verdicts on every runner.
     default: --runs 20000
   version:
-    description: The tag of the release, such as v0.6.0. Defaults to the ref that this action is used at.
+    description: The tag of the release, such as v0.7.0. Defaults to the ref that this action is used at.
     default: ""
   repository:
     description: The repository that has the release, as OWNER/NAME. Defaults to this action's repository.

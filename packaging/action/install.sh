@@ -8,7 +8,7 @@ fail() {
 }
 
 [[ $NETSPLIT_TAG =~ ^v[0-9]+\.[0-9]+\.[0-9]+$ ]] ||
-  fail "\"$NETSPLIT_TAG\" is not a release of Netsplit; expected a tag such as v0.6.0, after the @ or in the input \"version\""
+  fail "\"$NETSPLIT_TAG\" is not a release of Netsplit; expected a tag such as v0.7.0, after the @ or in the input \"version\""
 release=$GITHUB_SERVER_URL/$NETSPLIT_REPOSITORY/releases/download/$NETSPLIT_TAG
 package=netsplit-${NETSPLIT_TAG#v}.tgz
 binary=netsplit-linux-x86_64
