@@ -399,7 +399,7 @@ type Views = (world: World) => readonly (
   | ProtocolView
   /** Cards for some or all of the nodes. */
   | { cards: readonly ViewCard[]; name?: string; calls?: boolean }
-  /** Marks the leader, which is drawn as a filled shape. */
+  /** Marks the leader, whose card gets a heavy blue frame. */
   | { leader: NetworkNode }
   /** Declares a part of `disk` that `restart` deliberately discards, such as `{ role: "Server", unsaved: "disk.votedFor" }`. */
   | { role: string; unsaved: string }
