@@ -146,10 +146,8 @@ void editor_drawer(Workspace& workspace, EditorState& state, Section& section, f
   Column column(body.x + px(18), body.y + px(14) - ImGui::GetScrollY(), body.w - px(36));
   Editing edit{workspace, state.fields, state, column, workspace.session().protocol(), {}, {}, {}};
   sections(edit, section);
-  ImGui::SetCursorScreenPos({body.x, column.y() + px(24)});
-  ImGui::Dummy({1, 1});
   left_edge(body.y, body.bottom());
-  end_region();
+  end_scrolling_region(column.y() + px(24));
   if (edit.changed) workspace.after_drawing([edit]() mutable { make_change(edit); });
 }
 

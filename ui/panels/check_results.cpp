@@ -12,28 +12,15 @@
 namespace netsplit::ui {
 namespace {
 
-// A sign, and beside it as many lines as the text takes.
 void signed_text(Column& column, const VerdictSign& sign, Type type, std::string_view text) {
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  const float indent = px(19);
-  draw_icon(list, sign.icon, {column.x() + px(6), column.y() + face(type).line / 2}, px(12),
-            sign.ink);
-  column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
-                                 type, sign.ink, text));
+  column.signed_paragraph(sign.icon, sign.ink, type, sign.ink, text);
 }
 
 void property_row(Column& column, Icon icon, ImU32 ink, std::string_view name,
                   std::string_view verdict) {
-  const float indent = px(19);
-  ImDrawList* list = ImGui::GetWindowDrawList();
-  draw_icon(list, icon, {column.x() + px(6), column.y() + face(Type::strong).line / 2}, px(12),
-            ink);
-  const auto line = [&](Type type, ImU32 colour, std::string_view text) {
-    column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
-                                   type, colour, text));
-  };
-  line(Type::strong, palette().text, capitalized(translated_name(name)));
-  line(Type::caption, ink, capitalized(std::string(verdict)));
+  column.signed_paragraph(icon, ink, Type::strong, palette().text,
+                          capitalized(translated_name(name)));
+  column.paragraph(Type::caption, ink, capitalized(std::string(verdict)), px(19));
   column.skip(6);
 }
 
@@ -119,21 +106,16 @@ void steps_list(Column& column, const JobFinding& finding) {
     if (static_cast<std::int64_t>(i) == finding.loop_start) {
       column.skip(4);
       loop_top = column.y();
-      column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
-                                     Type::caption_strong, palette().orange,
-                                     t("These steps repeat forever")));
+      column.paragraph(Type::caption_strong, palette().orange, t("These steps repeat forever"),
+                       indent);
       column.skip(2);
     }
     const Face number = face(Type::mono_small);
     draw::text(list, column.x() + indent - px(8), column.y() + number.ascent + px(1),
                Type::mono_small, palette().muted, std::to_string(i + 1), draw::Align::right);
-    column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
-                                   Type::caption, palette().text, translated(steps[i])));
-    if (i < finding.changes.size() && !finding.changes[i].empty()) {
-      column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
-                                     Type::caption, palette().muted,
-                                     translated(finding.changes[i])));
-    }
+    column.paragraph(Type::caption, palette().text, translated(steps[i]), indent);
+    if (i < finding.changes.size() && !finding.changes[i].empty())
+      column.paragraph(Type::caption, palette().muted, translated(finding.changes[i]), indent);
     column.skip(2);
   }
   if (finding.loop_start >= 0) loop_arrow(column.x(), loop_top + px(8), column.y() - px(8));

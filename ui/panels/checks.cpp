@@ -173,27 +173,17 @@ void sweep_options(Workspace& workspace, Column& column) {
   column.skip(6);
   draw::text_in(ImGui::GetWindowDrawList(), column.take(px(18)), Type::caption, palette().muted,
                 t("faults"));
-  // Chips, as many in a row as fit.
-  const float h = px(workspace.places.form == Form::narrow ? 44 : 26);
-  float x = column.x();
-  float y = column.y();
+  Flow chips(column, px(workspace.places.form == Form::narrow ? 44 : 26), px(4));
   for (std::uint32_t i = 0; i < check::default_fault_kinds; ++i) {
     const check::FaultSet bit = check::FaultSet{1} << i;
     const std::string name = fault_names(bit)[0];
     const std::string_view label = fault_word(static_cast<check::FaultKind>(i));
     const bool on = (checker.kinds & bit) != 0;
     const ButtonLook look{.label = label, .on = on, .type = Type::caption};
-    const float w = button_width(look);
-    if (x > column.x() && x + w > column.x() + column.width()) {
-      x = column.x();
-      y += h + px(4);
-    }
-    const Rect chip{x, y, w, h};
+    const Rect chip = chips.take(button_width(look));
     if (button(workspace.controls, "check.fault." + name, chip, look)) checker.kinds ^= bit;
     if (on) draw::frame(ImGui::GetWindowDrawList(), chip, palette().sky, px(7), px(1));
-    x += w + px(4);
   }
-  column.advance(y + h - column.y());
 }
 
 // Two buttons that choose between the untimed and the timed check, and what the choice means.

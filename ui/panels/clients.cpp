@@ -243,8 +243,7 @@ void details(Playback& playback, ClientsState& state, Column& column) {
   if (truth && record.effects > 0 && event_line("operation.truth", truth_about(record)))
     return playback.seek_event(record.first_effect_event);
   const auto note = [&](ImU32 ink, const std::string& text) {
-    column.advance(draw::paragraph(list, column.x() + px(18), column.y(), column.width() - px(18),
-                                   Type::caption, ink, text));
+    column.paragraph(Type::caption, ink, text, px(18));
   };
   if (record.outcome == Outcome::ok && record.completed_event < playback.timeline->trace().size()) {
     note(p.muted, t("took {} (message delays: {})",

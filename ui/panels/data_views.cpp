@@ -68,9 +68,7 @@ void views_region(Scene& scene, Controls& controls, Panels& panels) {
   const float height = draw_lab_views(scene, panels, room);
   controls.add("views", {room.x, room.y, room.w, height});
   plot_close_buttons(scene, controls, panels.views);
-  ImGui::SetCursorScreenPos({room.x, room.y + height + px(4)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(room.y + height + px(4));
 }
 
 void views_panel(Scene& scene, Controls& controls, Panels& panels, Column& column, float height) {

@@ -199,9 +199,7 @@ void legend_beside(Workspace& workspace, const Rect& strip) {
   begin_region("legend", body, IM_COL32(0, 0, 0, 0), Region::floats_and_scrolls);
   const float y = body.y - ImGui::GetScrollY();
   draw_parts(ImGui::GetWindowDrawList(), workspace.legend, {inner.x, y, inner.w, 0});
-  ImGui::SetCursorScreenPos({body.x, y + rows - px(4)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(y + rows - px(4));
 }
 
 void legend_below(Workspace& workspace, const Rect& rect) {
@@ -212,9 +210,7 @@ void legend_below(Workspace& workspace, const Rect& rect) {
   const float top = inner.y + px(50);
   const float rows =
       draw_parts(ImGui::GetWindowDrawList(), workspace.legend, {inner.x, top, inner.w, 0});
-  ImGui::SetCursorScreenPos({rect.x, top + rows});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(top + rows);
 }
 
 }  // namespace netsplit::ui

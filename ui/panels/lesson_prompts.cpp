@@ -21,12 +21,8 @@ bool answers_share_row(const Scene& scene, const LessonStep& step, float pitch) 
 
 void draw_titled_card(Column& column, Icon icon, ImU32 ink, std::string_view title,
                       std::string_view text) {
-  ImDrawList* list = ImGui::GetWindowDrawList();
   column.begin_card(ink);
-  const float indent = icon == Icon::none ? 0 : px(19);
-  draw_icon(list, icon, {column.x() + px(6), column.y() + px(9.5f)}, px(12), ink);
-  column.advance(draw::paragraph(list, column.x() + indent, column.y(), column.width() - indent,
-                                 Type::strong, ink, title));
+  column.signed_paragraph(icon, ink, Type::strong, ink, title);
   if (!text.empty()) column.paragraph(Type::body, palette().text, text);
   column.end_card();
 }

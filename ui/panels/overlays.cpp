@@ -105,9 +105,7 @@ Dialog begin_dialog(Workspace& workspace, const char* name, ImVec2 size, ImVec2 
 }
 
 float end_dialog(const Dialog& dialog, float bottom) {
-  ImGui::SetCursorScreenPos({dialog.title.x, bottom + px(6)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(bottom + px(6));
   return std::round(bottom + px(20) - dialog.top);
 }
 

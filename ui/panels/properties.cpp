@@ -90,19 +90,13 @@ void witness_nodes(RunDocument& document, Column& column, const PropertyState& s
   ImDrawList* list = ImGui::GetWindowDrawList();
   column.skip(5);
   const float h = px(document.places.form == Form::narrow ? 44 : 22);
-  float x = column.x();
-  Rect row = column.take(h);
+  Flow chips(column, h, px(4));
   constexpr std::size_t named_most = 6;
   for (std::size_t i = 0; i < std::min(state.witness.nodes.size(), named_most); ++i) {
     const NodeId id = state.witness.nodes[i];
     if (id.value < 0 || id.value >= document.session().node_count()) continue;
     const std::string name = document.session().node_name(id);
-    const float w = draw::text_width(Type::caption, name) + px(18);
-    if (x + w > row.right() && x > row.x) {
-      row = column.take(h + px(4));
-      x = row.x;
-    }
-    const Rect chip{x, row.bottom() - h, w, h};
+    const Rect chip = chips.take(draw::text_width(Type::caption, name) + px(18));
     const Touch touch =
         touch_area(document.controls, "witness." + std::string(state.name) + "." + name, chip);
     const bool on = document.selected_node == id;
@@ -115,9 +109,7 @@ void witness_nodes(RunDocument& document, Column& column, const PropertyState& s
                   on || touch.hovered ? p.text : mix(p.muted, p.text, 0.7f), name,
                   draw::Align::center);
     if (touch.pressed) document.selected_node = on ? nobody : id;
-    x += w + px(6);
   }
-  column.skip(2);
 }
 
 // How much led to the first bad event, once it is the one that is looked at.

@@ -329,6 +329,12 @@ void end_region() {
   ImGui::End();
 }
 
+void end_scrolling_region(float bottom) {
+  ImGui::SetCursorScreenPos({ImGui::GetWindowPos().x, bottom});
+  ImGui::Dummy({1, 1});
+  end_region();
+}
+
 void Column::heading(std::string_view text, std::string_view aside) {
   ImDrawList* list = ImGui::GetWindowDrawList();
   const Rect r = take(px(26));
@@ -351,8 +357,23 @@ void close_on_escape() {
   if (ImGui::IsKeyPressed(ImGuiKey_Escape, false)) ImGui::CloseCurrentPopup();
 }
 
-void Column::paragraph(Type type, ImU32 color, std::string_view text) {
-  y_ += draw::paragraph(ImGui::GetWindowDrawList(), x_, y_, width_, type, color, text);
+void Column::paragraph(Type type, ImU32 color, std::string_view text, float indent) {
+  y_ += draw::paragraph(ImGui::GetWindowDrawList(), x_ + indent, y_, width_ - indent, type, color,
+                        text);
+}
+
+void Column::signed_paragraph(Icon icon, ImU32 icon_color, Type type, ImU32 color,
+                              std::string_view text) {
+  draw_icon(ImGui::GetWindowDrawList(), icon, {x_ + px(6), y_ + face(type).line / 2}, px(12),
+            icon_color);
+  paragraph(type, color, text, icon == Icon::none ? 0 : px(19));
+}
+
+Rect Flow::take(float width) {
+  if (rest_.w + 1 < width) rest_ = column_.take(height_ + gap_);
+  const Rect place{rest_.x, rest_.y, width, height_};
+  rest_ = Rect::between({place.right() + gap_, rest_.y}, rest_.max());
+  return place;
 }
 
 void Column::begin_card(ImU32 border) {

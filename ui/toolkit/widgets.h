@@ -135,6 +135,8 @@ enum class Region : std::uint8_t { fixed, scrolls, floats, floats_and_scrolls };
 void begin_region(const char* name, const Rect& rect, ImU32 background,
                   Region kind = Region::fixed);
 void end_region();
+// Ends a region that scrolls, whose contents end at `bottom`.
+void end_scrolling_region(float bottom);
 
 // If the popup is open, returns true; the caller then fills it and calls ImGui::EndPopup().
 bool begin_popup(const char* name, float padding_css = 6);
@@ -156,7 +158,9 @@ class Column {
     return r;
   }
   void heading(std::string_view text, std::string_view aside = {});
-  void paragraph(Type type, ImU32 color, std::string_view text);
+  void paragraph(Type type, ImU32 color, std::string_view text, float indent = 0);
+  // The same, indented behind an icon.
+  void signed_paragraph(Icon icon, ImU32 icon_color, Type type, ImU32 color, std::string_view text);
   // What is drawn between the two lies on a card.
   void begin_card(ImU32 border = 0);
   void end_card();
@@ -170,6 +174,19 @@ class Column {
   std::ptrdiff_t card_item_ = 0;  // the first item of the card in a recorded screen
   ImU32 card_border_ = 0;
   ImDrawListSplitter splitter_;
+};
+
+// Places controls of one height side by side in a column, in as many rows as they need.
+class Flow {
+ public:
+  Flow(Column& column, float height, float gap) : column_(column), height_(height), gap_(gap) {}
+
+  Rect take(float width);
+
+ private:
+  Column& column_;
+  float height_, gap_;
+  Rect rest_;  // of the present row
 };
 
 }  // namespace netsplit::ui

@@ -84,6 +84,7 @@ struct Workspace : RunDocument {
   void show_run(const Scenario& what, Timeline run);
 
   void advance(double dt_s);
+  JobHandle start_job(const JobRequest& request) const { return {*host.jobs, write_job(request)}; }
 
   // Another run, with a scenario of its own, as a branch from the first moment on.
   // Errors: its setup is not sound; nothing changes then.
@@ -143,7 +144,8 @@ struct Workspace : RunDocument {
   void speak(Language language);
 
   // One of commands.h, also as "name:argument" in one text. What does not fit a toast tells.
-  void command(std::string_view name, std::string_view argument);
+  // While the window is being drawn, the command waits until the frame is complete.
+  void command(std::string_view name, std::string_view argument = {});
 
  private:
   struct LeftRun {

@@ -171,9 +171,7 @@ CatalogueAction CatalogueScreen::draw_page(Workspace& workspace, const Rect& rec
     page.grid(hits, 2);
     if (opens_first_hit && !hits.empty()) page.chosen = hits.front().open;
   }
-  ImGui::SetCursorScreenPos({lane.x, page.column.y() + px(16)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(page.column.y() + px(16));
   return page.chosen;
 }
 

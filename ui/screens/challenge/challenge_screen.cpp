@@ -230,9 +230,7 @@ void draw_rules_pane(Controls& controls, const ChallengePage& page, const Rect& 
   Column column(rect.x + margin, rect.y - ImGui::GetScrollY() + px(compact ? 6 : 24),
                 std::min(rect.w - 2 * margin, px(page.lines_are_code ? 1000 : 720)));
   draw_challenge_rules(controls, page, column, compact);
-  ImGui::SetCursorScreenPos({rect.x, column.y()});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y());
 }
 
 }  // namespace
@@ -278,9 +276,7 @@ std::string ChallengeScreen::draw_parameters(Workspace& workspace, const Challen
   Column column(rect.x + margin, top + px(at.compact ? 8 : 14), rect.w - 2 * margin);
   std::string command = draw_challenge_parameters(workspace.controls, page, column, at.compact);
   parameters_height_ = std::ceil(column.y() - top);
-  ImGui::SetCursorScreenPos({rect.x, column.y() - px(4)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y() - px(4));
   return command;
 }
 
@@ -294,15 +290,13 @@ std::string ChallengeScreen::draw_text(Workspace& workspace, const ChallengePage
   const bool lists_steps = at.pane.h == 0 && play_.counterexample;
   std::string command =
       draw_challenge_text(workspace.controls, page, column, at.compact, lists_steps);
-  ImGui::SetCursorScreenPos({rect.x, column.y()});
-  ImGui::Dummy({1, 1});
   // A new result is at the top, and a new hint is at the bottom.
   const std::string subject =
       page.goal + (page.result ? page.result->heading + page.result->text : "");
   if (std::exchange(scrolled_for_, subject) != subject) ImGui::SetScrollY(0);
   if (std::exchange(hints_shown_, page.hints.size()) < page.hints.size())
     ImGui::SetScrollY(std::max(0.f, column.y() - top - rect.h));
-  end_region();
+  end_scrolling_region(column.y());
   return command;
 }
 

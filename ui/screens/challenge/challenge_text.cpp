@@ -141,11 +141,9 @@ class ChallengeColumn {
     for (const std::string& item : items) {
       const Zoom zoom(item_zoom);
       const float indent = draw::text_width(Type::body, bullet);
-      ImDrawList* surface = ImGui::GetWindowDrawList();
-      draw::paragraph(surface, column_.x(), column_.y(), indent + 1, Type::body, palette().muted,
-                      bullet);
-      column_.advance(draw::paragraph(surface, column_.x() + indent, column_.y(),
-                                      column_.width() - indent, Type::body, palette().text, item));
+      draw::paragraph(ImGui::GetWindowDrawList(), column_.x(), column_.y(), indent + 1, Type::body,
+                      palette().muted, bullet);
+      column_.paragraph(Type::body, palette().text, item, indent);
       column_.skip(spacing_css);
     }
     gap();

@@ -196,9 +196,7 @@ void CodeListing::frame(std::string_view source, const std::vector<CodeMark>& ma
                     palette().text, code);
   }
   revealed_line_ = focus;
-  ImGui::SetCursorScreenPos({rect.x, column.y() + px(8)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y() + px(8));
 }
 
 }  // namespace netsplit::ui

@@ -350,9 +350,7 @@ std::string verdict_page(Workspace& workspace, const DesignLoop& loop, const Rec
   Column column(rect.x + margin, rect.y + px(16) - ImGui::GetScrollY(),
                 std::min(rect.w - 2 * margin, px(820)));
   std::string command = VerdictPage(workspace, loop, column).draw();
-  ImGui::SetCursorScreenPos({rect.x, column.y() + px(8)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y() + px(8));
   return command;
 }
 

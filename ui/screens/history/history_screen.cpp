@@ -31,7 +31,6 @@ std::string_view headline_of(const OpenHistory& history) {
 
 // Line by line, each as far to the right as it was indented.
 void sentences(Controls& controls, Column& column, std::string_view text) {
-  ImDrawList* list = ImGui::GetWindowDrawList();
   while (!text.empty()) {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
@@ -42,9 +41,8 @@ void sentences(Controls& controls, Column& column, std::string_view text) {
     }
     const float left = px(6) * static_cast<float>(std::min<std::size_t>(indent, 6));
     const ImU32 ink = indent == 0 ? palette().text : mix(palette().muted, palette().text, 0.6f);
-    column.advance(draw::paragraph(list, column.x() + left, column.y(), column.width() - left,
-                                   Type::body, ink, line.substr(indent)) +
-                   px(2));
+    column.paragraph(Type::body, ink, line.substr(indent), left);
+    column.skip(2);
     controls.add_text(OutlineRole::text, line.substr(indent));
   }
 }
@@ -252,9 +250,7 @@ void HistoryScreen::results(Workspace& workspace, const Rect& rect) {
   } else {
     verdict(workspace, column);
   }
-  ImGui::SetCursorScreenPos({rect.x, column.y() + px(6)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y() + px(6));
 }
 
 void HistoryScreen::verdict(Workspace& workspace, Column& column) {

@@ -67,9 +67,7 @@ void draw_home_side(Workspace& workspace, const Rect& rect, std::string_view hea
     page.column.skip(14);
   }
   page.grid(tiles, 1);
-  ImGui::SetCursorScreenPos({rect.x, page.column.y()});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(page.column.y());
   if (page.chosen) workspace.after_drawing([&workspace, open = page.chosen] { open(workspace); });
 }
 

@@ -78,15 +78,9 @@ class AnswerColumn {
     std::string text = said(state_.problem().requirements.at(property));
     if (is_new) text = t("New: {}", {text});
     const ImU32 ink = is_violated ? p.vermilion : holds ? p.green : p.muted;
-    const Surface surface = ImGui::GetWindowDrawList();
-    draw_icon(surface,
-              is_violated ? Icon::cross
-              : holds     ? Icon::check
-                          : Icon::dot,
-              {column_.x() + px(6), column_.y() + face(Type::body).line / 2}, px(10), ink);
-    column_.advance(draw::paragraph(surface, column_.x() + px(18), column_.y(),
-                                    column_.width() - px(18), is_new ? Type::strong : Type::body,
-                                    is_violated ? ink : p.text, text));
+    const Icon icon = is_violated ? Icon::cross : holds ? Icon::check : Icon::dot;
+    column_.signed_paragraph(icon, ink, is_new ? Type::strong : Type::body,
+                             is_violated ? ink : p.text, text);
     column_.skip(2);
     workspace_.controls.add_text(OutlineRole::text, is_violated ? t("Violated: {}", {text}) : text);
   }

@@ -93,13 +93,6 @@ std::string interview_keys(const Workspace& workspace, const InterviewState& sta
   return removes ? "challenge:remove=" + std::to_string(state.selected) : "";
 }
 
-// Ends a region that scrolls.
-void end_interview_column(const Rect& rect, const Column& column) {
-  ImGui::SetCursorScreenPos({rect.x, column.y() + px(8)});
-  ImGui::Dummy({1, 1});
-  end_region();
-}
-
 }  // namespace
 
 InterviewScreen::InterviewScreen(to::Challenge opened)
@@ -183,7 +176,7 @@ void InterviewScreen::draw_answer(Workspace& workspace, const Rect& rect) {
   if (std::exchange(round_, state.answer.round) != state.answer.round) ImGui::SetScrollY(0);
   if (std::exchange(hints_shown_, state.hints_shown) < state.hints_shown)
     ImGui::SetScrollY(std::max(0.f, column.y() - top - rect.h));
-  end_interview_column(rect, column);
+  end_scrolling_region(column.y() + px(8));
 }
 
 // Returns where the run can begin.
@@ -259,7 +252,7 @@ void InterviewScreen::draw_pass(Workspace& workspace, const Rect& rect) {
                      t("These problems practise correctness under faults. They do not teach "
                        "capacity planning or sharding."));
   }
-  end_interview_column(rect, column);
+  end_scrolling_region(column.y() + px(8));
 }
 
 void InterviewScreen::draw_result(Workspace& workspace, const Rect& rect) {

@@ -27,12 +27,10 @@ void scrolling_column(const char* name, const Rect& rect, Edge edge, float top_c
   const float margin = px(column_margin_css);
   Column column(rect.x + margin, rect.y + px(top_css) - ImGui::GetScrollY(), rect.w - 2 * margin);
   fill(column);
-  ImGui::SetCursorScreenPos({rect.x, column.y()});
-  ImGui::Dummy({1, 1});
   const float x = edge == Edge::left ? rect.x + px(0.5f) : rect.right() - px(0.5f);
   if (edge != Edge::none)
     draw::line(ImGui::GetWindowDrawList(), {x, rect.y}, {x, rect.bottom()}, palette().line, px(1));
-  end_region();
+  end_scrolling_region(column.y());
 }
 
 void divider_above(const Rect& rect) {

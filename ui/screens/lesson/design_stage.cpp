@@ -212,9 +212,7 @@ float DesignStage::draw_code_panel(const Scene& scene, const Rect& room, bool is
                    {panel.x, top, panel.w, height});
   Column column(panel.x + margin, top + height, panel.w - 2 * margin);
   if (!scene.stage.transition.is_moving) draw_evidence(verdicts, column);
-  ImGui::SetCursorScreenPos({panel.x, column.y() - px(4)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y() - px(4));
   return panel.h;
 }
 

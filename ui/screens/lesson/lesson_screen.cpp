@@ -144,9 +144,7 @@ std::string LessonScreen::draw_text(Scene& scene, Controls& controls, const Rect
   Column column(rect.x + std::round((rect.w - width) / 2), top + px(above_css), width);
   std::string command = draw_lesson_page(scene, controls, column, compact);
   text_height_ = column.y() + px(4) - top;
-  ImGui::SetCursorScreenPos({rect.x, column.y()});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y());
   return command;
 }
 

@@ -191,9 +191,7 @@ void StageCards::draw(const Scene& scene, Controls& controls, const Rect& rect) 
     if (!scene.is_live() || rest < px(36)) column.advance(std::max(px(4), rest));
     draw_group(fold, cards.end(), below_, std::max(room, needed));
   }
-  ImGui::SetCursorScreenPos({rect.x, column.y() - px(4)});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y() - px(4));
 }
 
 }  // namespace netsplit::ui

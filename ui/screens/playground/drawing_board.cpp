@@ -36,28 +36,11 @@ constexpr std::array<BoardClock, 3> board_clocks{{
 }};
 constexpr std::array board_process_names{"anna", "ben", "carl", "dana", "emil", "fay"};
 
-// Buttons that fill the column's rows from the left.
-class ButtonRows {
- public:
-  ButtonRows(Workspace& workspace, Column& column) : workspace_(workspace), column_(column) {}
-
-  bool add(const std::string& name, const ButtonLook& look) {
-    const float height = control_row_height(workspace_);
-    const float width = std::max(height, button_width(look));
-    if (rest_.w < width) {
-      rest_ = column_.take(height);
-      column_.skip(6);
-    }
-    const Rect rect{rest_.x, rest_.y, width, height};
-    rest_ = Rect::between({rect.right() + px(6), rest_.y}, rest_.max());
-    return button(workspace_.controls, name, rect, look);
-  }
-
- private:
-  Workspace& workspace_;
-  Column& column_;
-  Rect rest_;  // of the present row
-};
+bool board_button(Workspace& workspace, Flow& rows, const std::string& name,
+                  const ButtonLook& look) {
+  const float width = std::max(control_row_height(workspace), button_width(look));
+  return button(workspace.controls, name, rows.take(width), look);
+}
 
 // The protocol stamps the events with the last of these clocks that the scenario names.
 std::size_t shown_board_clock(const Scenario& scenario) {
@@ -132,27 +115,32 @@ void remove_board_process(Workspace& workspace) {
 
 void draw_board_tools(Workspace& workspace, Column& column) {
   const Setup& setup = workspace.session().setup();
-  ButtonRows rows(workspace, column);
-  if (rows.add("board.add", {.icon = Icon::plus,
-                             .label = t("Process"),
-                             .tip = t("Add a process"),
-                             .enabled = setup.nodes.size() < board_process_names.size()}))
+  Flow rows(column, control_row_height(workspace), px(6));
+  if (board_button(workspace, rows, "board.add",
+                   {.icon = Icon::plus,
+                    .label = t("Process"),
+                    .tip = t("Add a process"),
+                    .enabled = setup.nodes.size() < board_process_names.size()}))
     add_board_process(workspace);
   workspace.controls.describe("board.add", t("Add a process"));
-  if (rows.add("board.remove", {.icon = Icon::minus,
-                                .tip = t("Remove the last process"),
-                                .enabled = setup.nodes.size() > 2}))
+  if (board_button(workspace, rows, "board.remove",
+                   {.icon = Icon::minus,
+                    .tip = t("Remove the last process"),
+                    .enabled = setup.nodes.size() > 2}))
     remove_board_process(workspace);
-  if (rows.add("board.clear", {.label = t("Clear"), .enabled = !setup.script.empty()})) {
+  if (board_button(workspace, rows, "board.clear",
+                   {.label = t("Clear"), .enabled = !setup.script.empty()})) {
     Setup empty = setup;
     empty.script.clear();
     redraw_with(workspace, std::move(empty));
   }
-  if (rows.add("board.undo",
-               {.icon = Icon::undo, .tip = t("Undo"), .enabled = workspace.undo_stack.can_undo()}))
+  if (board_button(
+          workspace, rows, "board.undo",
+          {.icon = Icon::undo, .tip = t("Undo"), .enabled = workspace.undo_stack.can_undo()}))
     workspace.command("undo", {});
-  if (rows.add("board.redo",
-               {.icon = Icon::redo, .tip = t("Redo"), .enabled = workspace.undo_stack.can_redo()}))
+  if (board_button(
+          workspace, rows, "board.redo",
+          {.icon = Icon::redo, .tip = t("Redo"), .enabled = workspace.undo_stack.can_redo()}))
     workspace.command("redo", {});
 }
 
@@ -191,9 +179,7 @@ void draw_board_panel(Workspace& workspace, const LessonPlaces& at) {
     column.paragraph(Type::body, palette().muted, hint);
     workspace.controls.add_text(OutlineRole::text, hint);
   }
-  ImGui::SetCursorScreenPos({at.text.x, column.y()});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y());
 }
 
 void draw_board_diagram(Workspace& workspace, DiagramEditor& diagram, Rect area) {
@@ -226,17 +212,20 @@ std::string drawing_board_text(const Scene& scene) {
 void draw_stroke_buttons(Workspace& workspace, Column& column) {
   const std::optional<DrawnEvent> drawn = selected_drawn_event(workspace);
   if (!drawn) return;
-  ButtonRows rows(workspace, column);
-  if (rows.add("stroke.earlier", {.icon = Icon::chevron_left, .label = t("Earlier")}))
+  Flow rows(column, control_row_height(workspace), px(6));
+  if (board_button(workspace, rows, "stroke.earlier",
+                   {.icon = Icon::chevron_left, .label = t("Earlier")}))
     nudge_selected_event(workspace, -1);
-  if (rows.add("stroke.later", {.icon = Icon::chevron_right, .label = t("Later")}))
+  if (board_button(workspace, rows, "stroke.later",
+                   {.icon = Icon::chevron_right, .label = t("Later")}))
     nudge_selected_event(workspace, 1);
-  if (rows.add("stroke.delete", {.icon = Icon::trash, .label = t("Delete")}))
+  if (board_button(workspace, rows, "stroke.delete", {.icon = Icon::trash, .label = t("Delete")}))
     erase_stroke(workspace, drawn->stroke);
   const Event& event = workspace.timeline->trace()[drawn->event];
   for (NodeId to{0}; to.value < workspace.session().node_count(); ++to.value) {
     const std::string name = workspace.session().node_name(to);
-    if (to == event.node || !rows.add("stroke.send." + name, {.label = t("Send to {}", {name})}))
+    if (to == event.node ||
+        !board_button(workspace, rows, "stroke.send." + name, {.label = t("Send to {}", {name})}))
       continue;
     const Stroke message{event.node, event.at_us, to, event.at_us + 2 * stroke_grid_us};
     put_stroke(workspace, placed(workspace, message), StrokePart::end);

@@ -338,9 +338,7 @@ std::string PlaygroundScreen::draw_side(Workspace& workspace, const ClosingStage
   } else {
     command = draw_playground_panel(workspace, state_, column, compact);
   }
-  ImGui::SetCursorScreenPos({rect.x, column.y()});
-  ImGui::Dummy({1, 1});
-  end_region();
+  end_scrolling_region(column.y());
   return command;
 }
 
