@@ -12,7 +12,6 @@
 #ifdef EM_JS_DEPS
 EM_JS_DEPS(jobs, "$UTF8ToString");
 #endif
-EM_JS(int, js_jobs_possible, (), { return netsplit.jobs_possible(); });
 EM_JS(int, js_job_memory, (), { return netsplit.job_memory(); });
 EM_JS(void, js_start_job, (int number, const char* request),
       { netsplit.start_job(number, UTF8ToString(request)); });
@@ -52,9 +51,7 @@ class WorkerJobs : public ui::Jobs {
 
 }  // namespace
 
-std::shared_ptr<ui::Jobs> jobs_in_workers() {
-  return js_jobs_possible() ? std::make_shared<WorkerJobs>() : nullptr;
-}
+std::shared_ptr<ui::Jobs> jobs_in_workers() { return std::make_shared<WorkerJobs>(); }
 
 }  // namespace netsplit::web
 

@@ -8,7 +8,6 @@
 
 namespace netsplit::web {
 
-// Null where the browser offers no Workers.
 std::shared_ptr<ui::Jobs> jobs_in_workers();
 
 }  // namespace netsplit::web

@@ -5,7 +5,6 @@
 (function () {
   const workers = new Map();  // by the job's number
 
-  netsplit.jobs_possible = () => typeof Worker === 'function';
 
   // How much one job may keep, in MiB. A browser that does not say what the machine has gets a careful answer.
   netsplit.job_memory = () => Math.min(768, 128 * (navigator.deviceMemory || 3));

@@ -39,6 +39,15 @@ class CountedBudget {
   decltype(FrameBudget::clock) previous_ = std::exchange(FrameBudget::clock, count);
 };
 
+// Every job fails at once, so that a test which does not ask for searches runs none.
+class FailingJobs : public Jobs {
+ public:
+  std::int64_t start(const std::string& /*request*/) override { return 1; }
+  std::string take_news(std::int64_t /*job*/) override { return R"({"error": "no jobs"})"; }
+  void cancel(std::int64_t /*job*/) override {}
+  std::int64_t bytes_max() const override { return std::int64_t{1} << 30; }
+};
+
 class Harness {
  public:
   // `equip` gives the host what it does not have by itself.
@@ -54,6 +63,7 @@ class Harness {
     io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
     load_fonts(1);
     Host host;
+    host.jobs = std::make_shared<FailingJobs>();
     host.prefers_light = light;
     host.reduced_motion = still;
     host.save_file = [this](const std::string& name, const std::string& bytes) {

@@ -60,9 +60,6 @@ void follow(Workspace& workspace, JobKind kind) {
 
 void begin(Workspace& workspace, JobRequest request) {
   const JobKind kind = request.kind;
-  if (!workspace.host.jobs)
-    return workspace.say_toast(
-        phrase("Checks need Web Workers, which this browser does not support."), Tone::bad);
   if (!workspace.code_error.empty()) {
     if (!workspace.shows_panel(Panel::checks))
       workspace.say_toast(phrase("The code has an error"), Tone::bad);
@@ -71,7 +68,7 @@ void begin(Workspace& workspace, JobRequest request) {
   CheckerTask& task = workspace.checker.task(kind);
   task = {};
   task.asked_on = workspace.timeline->branch();
-  task.job = JobHandle(*workspace.host.jobs, write_job(request));
+  task.job = workspace.start_job(request);
   task.request = std::move(request);
   workspace.checker.shown = kind;
 }
@@ -83,7 +80,7 @@ bool has_current_answer(const Workspace& workspace, JobKind kind) {
 
 // Whether the open panel lacks a verdict about the current code and setup.
 bool needs_verifying(const Workspace& workspace) {
-  if (!workspace.host.jobs || has_current_answer(workspace, workspace.checker.shown)) return false;
+  if (has_current_answer(workspace, workspace.checker.shown)) return false;
   const bool was_cancelled = workspace.checker.task(JobKind::verify).cancelled &&
                              is_of_this_run(workspace, JobKind::verify);
   return !was_cancelled && !has_current_answer(workspace, JobKind::verify);
@@ -127,7 +124,7 @@ void toggle_verify(Workspace& workspace) {
       needs_verifying(workspace))
     return start_check(workspace, JobKind::verify);
   toggle_checks(workspace);
-  if (!workspace.shows_panel(Panel::checks) || !workspace.host.jobs) return;
+  if (!workspace.shows_panel(Panel::checks)) return;
   if (workspace.checker.shown == JobKind::verify && !has_current_answer(workspace, JobKind::verify))
     start_check(workspace, JobKind::verify);
 }
@@ -153,7 +150,7 @@ JobRequest request_for(const Workspace& workspace, JobKind kind) {
   if (leaves_counterexample && timeline.head().setup().code == request.scenario.setup.code)
     request.scenario.setup.parameters = timeline.head().setup().parameters;
   request.time_ms_max = kind == JobKind::verify ? checker.verify_ms_max : checker.time_ms_max;
-  if (workspace.host.jobs) request.bytes_max = workspace.host.jobs->bytes_max();
+  request.bytes_max = workspace.host.jobs->bytes_max();
   request.check = checker.timed ? checker.timed_check : checker.untimed_check;
   request.check.stops_at_violation = false;  // violations are shown while the check goes on
   request.sweep.seeds = {1, checker.seeds};

@@ -71,7 +71,7 @@ struct Host {
   // work first, and calls `again` if the user wants to continue.
   std::function<bool(std::function<void()> again)> defers_opening;
   std::function<void(HostSlot, Controls&, Column&)> draw_slot;
-  std::shared_ptr<Jobs> jobs;
+  std::shared_ptr<Jobs> jobs;  // every App needs them
   bool reduced_motion = false;
   bool prefers_light = false;
   bool touch = false;

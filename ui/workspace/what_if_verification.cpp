@@ -28,7 +28,6 @@ void verify_what_if(Workspace& workspace) {
   }
   const Setup* setup = what_if.to_verify();
   if (setup == nullptr) return;
-  if (!workspace.host.jobs) return what_if.skip_verification();
   JobRequest request = request_for(workspace, JobKind::verify);
   // On a counterexample, the request is about the scenario that the counterexample came from.
   request.scenario.setup.parameters = setup->parameters;
@@ -37,7 +36,7 @@ void verify_what_if(Workspace& workspace) {
   request.verify.varied = Varied::nothing;
   request.time_ms_max =
       std::min(request.time_ms_max == 0 ? what_if_ms_max : request.time_ms_max, what_if_ms_max);
-  what_if.job = JobHandle(*workspace.host.jobs, write_job(request));
+  what_if.job = workspace.start_job(request);
 }
 
 }  // namespace netsplit::ui

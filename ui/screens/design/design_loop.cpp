@@ -145,7 +145,7 @@ bool DesignLoop::advance(Workspace& workspace) {
     state_.page = ResultPage::steps;
   const bool has_replayed = follow_replay(workspace);
   if (wants_finding_ && current_replay() != nullptr) open_replayed(workspace);
-  if (workspace.is_figure && workspace.host.jobs) try_proposed_fix(workspace);
+  if (workspace.is_figure) try_proposed_fix(workspace);
   // The previous steps stay on the screen until those of the edited code are known.
   workspace.sequence.is_frozen = wants_finding_ && workspace.sequence.explanation;
   if (!state_.shows_run && !workspace.sequence.is_open) open_sequence(workspace);
@@ -305,9 +305,7 @@ bool DesignLoop::follow_replay(Workspace& workspace) {
     return false;
   }
   if (throws_by_itself_) return false;
-  std::optional<Result<JobNews>> news = job_.take_news();
-  if (!workspace.host.jobs)
-    news = Error{phrase("Checks need Web Workers, which this browser does not support.")};
+  const std::optional<Result<JobNews>> news = job_.take_news();
   if (job_.is_running()) return false;
   if (news) {
     state_.replayed = replayed_from(*news, own_design(workspace));
@@ -319,7 +317,7 @@ bool DesignLoop::follow_replay(Workspace& workspace) {
   request.time_ms_max = replay_ms_max;
   request.finding = {finding.design, finding.run};
   request.property = finding.property;
-  job_ = JobHandle(*workspace.host.jobs, write_job(request));
+  job_ = workspace.start_job(request);
   return false;
 }
 
@@ -338,7 +336,7 @@ void DesignLoop::try_proposed_fix(Workspace& workspace) {
   fix_job_.cancel();
   if (!fixed) return;
   request.scenario = fixed.value();
-  fix_job_ = JobHandle(*workspace.host.jobs, write_job(request));
+  fix_job_ = workspace.start_job(request);
 }
 
 void DesignLoop::open_replayed(Workspace& workspace) {
