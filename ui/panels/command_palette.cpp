@@ -229,7 +229,7 @@ void palette_overlay(Workspace& workspace, PaletteState& state, float width, flo
   end_region();
   if (command.empty()) return;
   workspace.overlay = Overlay::none;
-  workspace.command(command, {});
+  workspace.command(command);
 }
 
 }  // namespace netsplit::ui

@@ -10,8 +10,8 @@ namespace {
 constexpr float width_css = 256;
 
 // A command that would leave the screen for the lab is not listed.
-void entry(Workspace& workspace, std::string& chosen, std::string_view name,
-           std::string_view argument = {}, bool enabled = true) {
+void entry(Workspace& workspace, std::string_view name, std::string_view argument = {},
+           bool enabled = true) {
   if (!works_on(workspace.screen->kind(), name)) return;
   const Command& command = *find_command(name, argument);
   const ImVec2 at = ImGui::GetCursorScreenPos();
@@ -32,7 +32,7 @@ void entry(Workspace& workspace, std::string& chosen, std::string_view name,
   ImGui::SetCursorScreenPos({at.x, at.y + h});
   if (!pressed) return;
   ImGui::CloseCurrentPopup();
-  chosen = call_of(command);
+  workspace.command(call_of(command));
 }
 
 void rule() {
@@ -56,34 +56,33 @@ std::size_t choice(Workspace& workspace, const std::string& name, std::string_vi
   return result;
 }
 
-std::string contents(Workspace& workspace) {
+void contents(Workspace& workspace) {
   const ImVec2 top = ImGui::GetCursorScreenPos();
   const Rect ways{top.x, top.y, px(width_css), px(workspace.touch ? 44 : 30)};
-  std::string chosen = way_buttons(workspace.controls, "menu.start:", ways);
-  if (!chosen.empty()) ImGui::CloseCurrentPopup();
+  if (way_buttons(workspace, "menu.start:", ways)) ImGui::CloseCurrentPopup();
   ImGui::SetCursorScreenPos({ways.x, ways.bottom()});
   rule();
-  entry(workspace, chosen, "start");
-  entry(workspace, chosen, "library");
-  if (workspace.screen->kind() == ScreenKind::lab) entry(workspace, chosen, "start", "free_play");
-  entry(workspace, chosen, "docs");
-  entry(workspace, chosen, "palette");
-  entry(workspace, chosen, "edit");
-  entry(workspace, chosen, "undo", {}, workspace.undo_stack.can_undo());
-  entry(workspace, chosen, "redo", {}, workspace.undo_stack.can_redo());
+  entry(workspace, "start");
+  entry(workspace, "library");
+  if (workspace.screen->kind() == ScreenKind::lab) entry(workspace, "start", "free_play");
+  entry(workspace, "docs");
+  entry(workspace, "palette");
+  entry(workspace, "edit");
+  entry(workspace, "undo", {}, workspace.undo_stack.can_undo());
+  entry(workspace, "redo", {}, workspace.undo_stack.can_redo());
   rule();
-  entry(workspace, chosen, "open_file");
+  entry(workspace, "open_file");
   if (workspace.host.draw_slot) {
     const ImVec2 at = ImGui::GetCursorScreenPos();
     Column column(at.x, at.y, px(width_css));
     workspace.host.draw_slot(HostSlot::menu, workspace.controls, column);
     ImGui::SetCursorScreenPos({at.x, column.y()});
   }
-  entry(workspace, chosen, "save");
-  entry(workspace, chosen, "copy_scenario");
-  entry(workspace, chosen, "sequence");
-  entry(workspace, chosen, "save_picture", "svg");
-  entry(workspace, chosen, "save_picture", "png");
+  entry(workspace, "save");
+  entry(workspace, "copy_scenario");
+  entry(workspace, "sequence");
+  entry(workspace, "save_picture", "svg");
+  entry(workspace, "save_picture", "png");
   rule();
   const std::array<std::string, 3> themes{std::string(t("System")), std::string(t("Dark")),
                                           std::string(t("Light"))};
@@ -100,23 +99,21 @@ std::string contents(Workspace& workspace) {
   const std::size_t size = choice(workspace, "text_size", t("Text size"), sizes, size_now);
   if (size != size_now) workspace.command("text_size", size == 1 ? "large" : "usual");
   rule();
-  entry(workspace, chosen, "legend");
-  entry(workspace, chosen, "keys");
-  return chosen;
+  entry(workspace, "legend");
+  entry(workspace, "keys");
 }
 
 }  // namespace
 
-std::string main_menu(Workspace& workspace, const Rect& at) {
+void main_menu(Workspace& workspace, const Rect& at) {
   if (button(workspace.controls, "menu", at,
              {.icon = Icon::more, .tip = t("Menu: files, undo, theme, language"), .plain = true}))
     ImGui::OpenPopup("main menu");
   ImGui::SetNextWindowPos({at.right(), at.bottom() + px(6)}, ImGuiCond_Appearing, {1, 0});
-  if (!begin_popup("main menu")) return {};
-  std::string chosen = contents(workspace);
+  if (!begin_popup("main menu")) return;
+  contents(workspace);
   ImGui::Dummy({px(width_css), 0});
   ImGui::EndPopup();
-  return chosen;
 }
 
 }  // namespace netsplit::ui

@@ -105,8 +105,8 @@ float end_dialog(const Dialog& dialog, float bottom);
 void palette_overlay(Workspace& workspace, PaletteState& state, float width, float height);
 void request_overlay(Workspace& workspace, RequestState& state, float width, float height);
 void keys_overlay(Workspace& workspace, float width, float height);
-// The window's menu, opened by a button of the top bar. Returns the chosen command, or nothing.
-std::string main_menu(Workspace& workspace, const Rect& button_rect);
+// The window's menu, opened by a button of the top bar.
+void main_menu(Workspace& workspace, const Rect& button_rect);
 
 // The row of play buttons a phone has under the network.
 void play_row(Workspace& workspace, const Rect& rect);

@@ -43,23 +43,21 @@ bool playground_card(Workspace& workspace, std::size_t index, const Rect& card) 
 
 }  // namespace
 
-std::string playground_cards(Workspace& workspace, Column& column) {
+void playground_cards(Workspace& workspace, Column& column) {
   const float gap = px(12);
   const float across = std::max(2.f, std::floor((column.width() + gap) / px(236)));
   const float width = std::floor((column.width() + gap) / across - gap);
   const auto in_row = static_cast<std::size_t>(across);
   const std::span<const Scenario> all = playgrounds();
-  std::string command;
   for (std::size_t first = 0; first < all.size(); first += in_row) {
     Rect card = column.take(px(width < px(200) ? 190 : 180));
     card.w = width;
     for (std::size_t i = first; i < std::min(all.size(), first + in_row);
          ++i, card.x += width + gap) {
-      if (playground_card(workspace, i, card)) command = "learn:" + all[i].id;
+      if (playground_card(workspace, i, card)) workspace.command("learn", all[i].id);
     }
     column.advance(gap);
   }
-  return command;
 }
 
 }  // namespace netsplit::ui

@@ -7,7 +7,6 @@
 
 namespace netsplit::ui {
 
-// Returns the command that opens the playground that the user chose, or "".
-[[nodiscard]] std::string playground_cards(Workspace& workspace, Column& column);
+void playground_cards(Workspace& workspace, Column& column);
 
 }  // namespace netsplit::ui

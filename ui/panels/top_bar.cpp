@@ -22,7 +22,7 @@ class TopBarDrawing {
         left_(rect.x + px(is_narrow_ ? 2 : 8)),
         right_(rect.right() - px(is_narrow_ ? 2 : 10)) {}
 
-  std::string draw(const TopBar& bar) {
+  void draw(const TopBar& bar) {
     workspace_.screen_title = bar.title;
     if (workspace_.is_figure) return draw_figure_head(bar);
     if (!workspace_.embedded) {
@@ -49,13 +49,12 @@ class TopBarDrawing {
     if (lab_rect.w > 0 && button(workspace_.controls, "guide.lab", lab_rect, lab)) open_lab();
     if (share_rect.w > 0 && button(workspace_.controls, "share", share_rect, share))
       workspace_.after_drawing([&workspace = workspace_] { workspace.open_share_dialog(); });
-    if (menu_rect.w > 0) take(main_menu(workspace_, menu_rect));
-    return command_;
+    if (menu_rect.w > 0) main_menu(workspace_, menu_rect);
   }
 
  private:
   // A toast would cover the picture, so it takes the place of the title for a moment.
-  std::string draw_figure_head(const TopBar& bar) {
+  void draw_figure_head(const TopBar& bar) {
     const std::string_view open = t("Open full size");
     const std::string_view again = t("Start again");
     const bool has_label = rect_.w >= px(640);
@@ -79,19 +78,14 @@ class TopBarDrawing {
     std::string title = bar.title.empty() ? "Netsplit" : bar.title;
     if (!workspace_.figure_text.title.empty()) title = workspace_.figure_text.title;
     location({.title = has_news ? news : title});
-    if (!has_buttons) return {};
+    if (!has_buttons) return;
     if (button(workspace_.controls, "figure.restart", restart_rect, restart) &&
         workspace_.host.restart_figure)
       workspace_.after_drawing(workspace_.host.restart_figure);
     if (button(workspace_.controls, "full", full_rect, full)) workspace_.open_full_size();
-    return {};
   }
 
   float width_of(const ButtonLook& look) const { return std::max(height_, button_width(look)); }
-
-  void take(std::string_view command) {
-    if (!command.empty()) command_ = command;
-  }
 
   Rect take_right(bool is_shown, float width) {
     if (!is_shown) return {};
@@ -108,7 +102,7 @@ class TopBarDrawing {
 
   void open_lab() {
     if (!workspace_.embedded)
-      take("lab");
+      workspace_.command("lab");
     else
       workspace_.open_full_size();
   }
@@ -120,7 +114,7 @@ class TopBarDrawing {
                           .tip_key = "Alt \u2190",
                           .plain = true,
                           .enabled = workspace_.host.can_go_back()};
-    if (button(workspace_.controls, "back", take_left(height_), look)) take("back");
+    if (button(workspace_.controls, "back", take_left(height_), look)) workspace_.command("back");
   }
 
   // A phone has room only for the initials.
@@ -134,7 +128,7 @@ class TopBarDrawing {
     const Touch touch = touch_area(workspace_.controls, "home", place);
     workspace_.controls.describe("home", t("First screen"));
     if (touch.hovered) tip(t("Go to the first screen"));
-    if (touch.pressed) take("start");
+    if (touch.pressed) workspace_.command("start");
     ImDrawList* list = ImGui::GetWindowDrawList();
     const float x = std::round(place.center().x - text_width / 2);
     const float baseline = std::round(place.center().y + face(Type::title).cap / 2);
@@ -152,10 +146,11 @@ class TopBarDrawing {
     const Rect search_rect = take_right(offers_search, width_of(search));
     left_ += px(is_narrow_ ? 0 : 12);
     Controls& controls = workspace_.controls;
-    take(way_buttons(controls, "way.", {left_, y_, right_ - left_, height_}, bar.section));
+    way_buttons(workspace_, "way.", {left_, y_, right_ - left_, height_}, bar.section);
     if (offers_search && button(controls, "start.topics", search_rect, search))
-      take("start:topics");
-    if (!is_narrow_ && button(controls, "start.docs", manual_rect, manual)) take("docs");
+      workspace_.command("start:topics");
+    if (!is_narrow_ && button(controls, "start.docs", manual_rect, manual))
+      workspace_.command("docs");
   }
 
   // "Way in > Title". The way in shrinks to an icon where the title needs the room.
@@ -168,7 +163,7 @@ class TopBarDrawing {
       const bool fits = !is_narrow_ && width_of(look) + px(24) + title_width <= right_ - left_;
       if (!fits) look = {.icon = Icon::list, .tip = t(way->title), .plain = true};
       if (button(workspace_.controls, "library", take_left(fits ? width_of(look) : height_), look))
-        take("start:" + std::string(enumerator_name_of(*bar.section)));
+        workspace_.command("start:" + std::string(enumerator_name_of(*bar.section)));
       if (fits)
         draw_icon(list, Icon::chevron_right, take_left(px(8)).center(), px(9), palette().muted);
     }
@@ -201,37 +196,38 @@ class TopBarDrawing {
   float y_;
   float left_;  // the room between these two is still free
   float right_;
-  std::string command_;
 };
 
 }  // namespace
 
-std::string way_buttons(Controls& controls, std::string_view prefix, Rect row,
-                        std::optional<CatalogueSection> shown) {
+bool way_buttons(Workspace& workspace, std::string_view prefix, Rect row,
+                 std::optional<CatalogueSection> shown) {
   row.w = std::floor(std::min(px(92), row.w / ways_in.size()));
-  std::string command;
+  bool is_pressed = false;
   for (const WayIn& way : ways_in) {
     const ButtonLook look{.label = t(way.title),
                           .plain = true,
                           .on = shown && way_containing(*shown) == &way,
                           .type = row.w < px(64) ? Type::caption_strong : Type::strong};
     const std::string name(way.name);
-    if (button(controls, std::string(prefix) + name, row, look)) command = "start:" + name;
+    if (button(workspace.controls, std::string(prefix) + name, row, look)) {
+      workspace.command("start", name);
+      is_pressed = true;
+    }
     row.x += row.w;
   }
-  return command;
+  return is_pressed;
 }
 
 float top_bar_height() { return std::round(px(48)); }
 
-std::string top_bar(Workspace& workspace, const Rect& rect, const TopBar& bar) {
+void top_bar(Workspace& workspace, const Rect& rect, const TopBar& bar) {
   // The first screen has a figure with a head of its own.
   begin_region(workspace.is_figure ? "figure head" : "top", rect, palette().panel);
   const float y = rect.bottom() - px(0.5f);
   draw::line(ImGui::GetWindowDrawList(), {rect.x, y}, {rect.right(), y}, palette().line, px(1));
-  std::string command = TopBarDrawing(workspace, rect).draw(bar);
+  TopBarDrawing(workspace, rect).draw(bar);
   end_region();
-  return command;
 }
 
 }  // namespace netsplit::ui

@@ -22,13 +22,11 @@ struct TopBar {
 };
 
 // Draws the three ways in side by side, from the left of `row`, as the controls PREFIX + NAME.
-// Returns the command that the user gave, or nothing.
-[[nodiscard]] std::string way_buttons(Controls& controls, std::string_view prefix, Rect row,
-                                      std::optional<CatalogueSection> shown = {});
+// Returns true if one was pressed.
+bool way_buttons(Workspace& workspace, std::string_view prefix, Rect row,
+                 std::optional<CatalogueSection> shown = {});
 
 float top_bar_height();
-// Returns the command that the user gave, or nothing. The caller carries it out after drawing,
-// because it may replace the screen.
-[[nodiscard]] std::string top_bar(Workspace& workspace, const Rect& rect, const TopBar& bar);
+void top_bar(Workspace& workspace, const Rect& rect, const TopBar& bar);
 
 }  // namespace netsplit::ui

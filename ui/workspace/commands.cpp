@@ -130,6 +130,11 @@ std::string key_of(std::string_view name, std::string_view argument) {
   return key_text(*find_command(name, argument));
 }
 
+bool has_plain_keys(const Workspace& workspace) {
+  const ImGuiIO& io = ImGui::GetIO();
+  return workspace.overlay == Overlay::none && !io.KeyCtrl && !io.KeyAlt && !io.KeySuper;
+}
+
 void press_keys(Workspace& workspace, bool control) {
   for (const Command& command : commands()) {
     if (command.act == nullptr || !is_available(workspace, command)) continue;

@@ -83,6 +83,9 @@ std::string key_text(const Command& command);
 // Of the command of that name, which there is.
 std::string key_of(std::string_view name, std::string_view argument = {});
 
+// No dialog has the keyboard, and no key but Shift is held, so a screen may read its own keys.
+bool has_plain_keys(const Workspace& workspace);
+
 // Does what the keys that are pressed in this frame stand for.
 void press_keys(Workspace& workspace, bool control);
 

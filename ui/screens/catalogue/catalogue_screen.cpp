@@ -181,10 +181,10 @@ void CatalogueScreen::draw(Workspace& workspace, const Rect& window) {
   workspace.places.form = is_wide ? Form::wide : Form::narrow;
   workspace.places.canvas = window;
   const Rect bar{window.x, window.y, window.w, top_bar_height()};
-  const std::string command = top_bar(workspace, bar,
-                                      {.section = memory_.section,
-                                       .title = std::string(catalogue_title(memory_.section)),
-                                       .shows_ways = true});
+  top_bar(workspace, bar,
+          {.section = memory_.section,
+           .title = std::string(catalogue_title(memory_.section)),
+           .shows_ways = true});
 
   const bool has_sidebar = is_wide && memory_.section == CatalogueSection::topics;
   const float margin = std::max(0.f, std::round((window.w - px(1340)) / 2));
@@ -203,12 +203,9 @@ void CatalogueScreen::draw(Workspace& workspace, const Rect& window) {
   const CatalogueAction chosen =
       draw_page(workspace, Rect::between({head.x, head.bottom()}, window.max()), lane, entered);
 
-  if (chosen) {
-    designs_expire_s_ = 0;
-    workspace.after_drawing([&workspace, chosen] { chosen(workspace); });
-  } else if (!command.empty()) {
-    workspace.command(command, {});
-  }
+  if (!chosen) return;
+  designs_expire_s_ = 0;
+  workspace.after_drawing([&workspace, chosen] { chosen(workspace); });
 }
 
 }  // namespace netsplit::ui

@@ -246,8 +246,7 @@ void learn_section(CataloguePage& page) {
   page.column.skip(8);
   page.grid(tiles, page.column.width() < px(1160) ? 2 : 4);
   page.heading(t("Playgrounds"));
-  if (std::string command = playground_cards(page.workspace, page.column); !command.empty())
-    page.chosen = command_action(std::move(command));
+  playground_cards(page.workspace, page.column);
 }
 
 std::size_t topics_section(CataloguePage& page, std::set<std::string>& unfolded,

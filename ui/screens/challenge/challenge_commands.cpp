@@ -14,6 +14,7 @@
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/code_edit.h"
+#include "ui/workspace/command_actions.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -85,8 +86,6 @@ Setup examined_setup(const ChallengePlay& play) {
 }
 
 Status start_searches(Workspace& workspace, ChallengePlay& play) {
-  if (!workspace.host.jobs)
-    return Error{phrase("Checks need Web Workers, which this browser does not support.")};
   play.job.cancel();
   play.searched.reset();
   play.rejection = {};
@@ -94,7 +93,7 @@ Status start_searches(Workspace& workspace, ChallengePlay& play) {
   request.kind = JobKind::challenge;
   request.scenario = challenge::attempt_at(play.reference, examined_setup(play), play.breaks());
   play.percent_graded = 0;
-  play.job = JobHandle(*workspace.host.jobs, write_job(request));
+  play.job = workspace.start_job(request);
   return Done{};
 }
 
@@ -137,8 +136,7 @@ void show_tested_run(Workspace& workspace, ChallengePlay& play) {
 }
 
 Status choose_row(Workspace& workspace, ChallengePlay& play, std::string_view number) {
-  if (!counterexample_position(workspace, play))
-    return Error{phrase("The challenge does not allow that now.")};
+  if (!counterexample_position(workspace, play)) return refusal_in_challenge();
   const Result<std::int64_t> row = parse_integer(number, 0, std::ssize(play.counterexample->steps));
   if (!row) return row.failure();
   go_to_row(workspace, play, static_cast<std::size_t>(row.value()));
@@ -153,14 +151,13 @@ Status choose_pane(Workspace& workspace, ChallengePlay& play, std::string_view n
     follow_messages(workspace, play);
     return Done{};
   }
-  return Error{phrase("The challenge does not allow that now.")};
+  return refusal_in_challenge();
 }
 
 Status choose_reason(Workspace& workspace, ChallengePlay& play, std::string_view number) {
   const Result<std::int64_t> reason =
       parse_integer(number, 1, std::ssize(impossibility_reasons(play.reference.id)));
-  if (!asks_for_reason(workspace, play) || !reason)
-    return Error{phrase("The challenge does not allow that now.")};
+  if (!asks_for_reason(workspace, play) || !reason) return refusal_in_challenge();
   play.reason = static_cast<std::size_t>(reason.value() - 1);
   return Done{};
 }
@@ -168,7 +165,7 @@ Status choose_reason(Workspace& workspace, ChallengePlay& play, std::string_view
 Status make_move(Workspace& workspace, ChallengePlay& play, std::string_view number) {
   const std::vector<Input> moves = possible_moves(workspace, play);
   const Result<std::int64_t> index = parse_integer(number, 0, std::ssize(moves) - 1);
-  if (!index) return Error{phrase("The challenge does not allow that now.")};
+  if (!index) return refusal_in_challenge();
   // The challenge undoes a move by removing it from the schedule, so it records no undo step.
   const Time cursor_us = workspace.timeline->cursor_us();
   if (Status added = workspace.add_input(moves[static_cast<std::size_t>(index.value())]); !added)
@@ -210,7 +207,7 @@ Status restore_attempt(Workspace& workspace, ChallengePlay& play) {
 // The draft stays, as it does when a link to the solution is opened.
 Status open_accepted_solution(Workspace& workspace, ChallengePlay& play) {
   const SolvedChallenge* solved = workspace.saved.solution_of(play.reference.id);
-  if (solved == nullptr) return Error{phrase("The challenge does not allow that now.")};
+  if (solved == nullptr) return refusal_in_challenge();
   const Result<ShareLink> link = decode_share_link(solved->link);
   if (!link) return link.failure();
   const Setup& setup = link.value().scenario.setup;
@@ -242,15 +239,14 @@ Status choose_tool(Workspace& workspace, ChallengePlay& play, std::string_view n
     if (before != allowed.action) play.tool = allowed.action;
     return Done{};
   }
-  return name.empty() ? Status(Done{}) : Error{phrase("The challenge does not allow that now.")};
+  return name.empty() ? Status(Done{}) : refusal_in_challenge();
 }
 
 Status choose_parameter(Workspace& workspace, ChallengePlay& play, std::string_view assignment) {
-  const std::size_t equals = std::min(assignment.find('='), assignment.size());
+  const auto [name, text] = actions::parts_of(assignment, '=');
   for (const ParameterInfo& info : workspace.session().protocol().parameters) {
-    if (info.name != assignment.substr(0, equals)) continue;
-    const Result<std::int64_t> value =
-        parse_parameter(info, assignment.substr(std::min(equals + 1, assignment.size())));
+    if (info.name != name) continue;
+    const Result<std::int64_t> value = parse_parameter(info, text);
     if (!value) return value.failure();
     Setup attempt = play.attempt;
     challenge::set_parameter_value(attempt, std::string(info.name), value.value());
@@ -259,7 +255,7 @@ Status choose_parameter(Workspace& workspace, ChallengePlay& play, std::string_v
     change_attempt(workspace, play, std::move(attempt), 0);
     return Done{};
   }
-  return Error{phrase("The challenge does not allow that now.")};
+  return refusal_in_challenge();
 }
 
 Status show_solution(Workspace& workspace, ChallengePlay& play) {
@@ -346,6 +342,8 @@ void record_success(Workspace& workspace, ChallengePlay& play) {
 
 }  // namespace
 
+Error refusal_in_challenge() { return Error{phrase("The challenge does not allow that now.")}; }
+
 void begin_attempt(Workspace& workspace, ChallengePlay& play, const to::Challenge& opened) {
   play.reference = challenge::reference_of(opened.attempt);
   const Scenario& reference = play.reference;
@@ -383,8 +381,7 @@ void begin_attempt(Workspace& workspace, ChallengePlay& play, const to::Challeng
 }
 
 Status act_in_challenge(Workspace& workspace, ChallengePlay& play, std::string_view action) {
-  const std::string_view verb = action.substr(0, action.find('='));
-  const std::string_view value = action.substr(std::min(verb.size() + 1, action.size()));
+  const auto [verb, value] = actions::parts_of(action, '=');
   if (verb.empty() || move_cursor(workspace, play, verb, value)) return Done{};
   if (verb == "tool") return choose_tool(workspace, play, value);
   if (verb == "move") return make_move(workspace, play, value);

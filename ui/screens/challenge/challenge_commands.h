@@ -16,6 +16,7 @@ void begin_attempt(Workspace& workspace, ChallengePlay& play, const to::Challeng
 // The command `challenge`, whose arguments docs/window-commands.md lists.
 Status act_in_challenge(Workspace& workspace, ChallengePlay& play, std::string_view action);
 
+Error refusal_in_challenge();
 bool has_editable_code(const Workspace& workspace, const ChallengePlay& play);
 // Replaces the script of a fix-it attempt. Errors: the script is invalid or not allowed.
 Status change_attempt_code(Workspace& workspace, ChallengePlay& play, const std::string& source);

@@ -101,11 +101,6 @@ class ChallengeText {
     return is_word ? translated_name(text) : with_decimal_sign(text);
   }
 
-  static ChallengeButton action(const std::string& verb, std::string_view label,
-                                Icon icon = Icon::none, bool enabled = true) {
-    return {"challenge." + verb, std::string(label), "challenge:" + verb, icon, enabled};
-  }
-
   void add_position() {
     page_.position = play_.breaks() ? t("Break it") : t("Fix it");
     if (const CourseUnit* unit = unit_of_challenge(play_.reference.id))
@@ -196,7 +191,8 @@ class ChallengeText {
     page_.prompt = t("Why is it impossible?");
     for (std::size_t i = 0; i < reasons.size(); ++i) {
       if (play_.reason != i)
-        page_.targets.push_back(action("reason=" + std::to_string(i + 1), said(reasons[i].text)));
+        page_.targets.push_back(
+            challenge_button("reason=" + std::to_string(i + 1), said(reasons[i].text)));
     }
   }
 
@@ -221,9 +217,9 @@ class ChallengeText {
           tool_looks[std::find(std::begin(move_actions), std::end(move_actions), allowed.action) -
                      std::begin(move_actions)];
       const std::int32_t left = challenge::moves_left(allowed, made);
-      page_.tools.push_back(action("tool=" + std::string(enumerator_name_of(allowed.action)),
-                                   std::string(t(look.label)) + " × " + std::to_string(left),
-                                   look.icon, left > 0));
+      page_.tools.push_back(challenge_button(
+          "tool=" + std::string(enumerator_name_of(allowed.action)),
+          std::string(t(look.label)) + " × " + std::to_string(left), look.icon, left > 0));
       page_.tools.back().on = play_.tool == allowed.action;
     }
     const std::vector<Input> moves = possible_moves(workspace_, play_);
@@ -234,8 +230,8 @@ class ChallengeText {
       const Input& move = moves[i];
       if (play_.tool ? move.action != *play_.tool : !challenge::is_free(move.action)) continue;
       page_.targets.push_back(
-          action("move=" + std::to_string(i),
-                 translated(describe_input(move, workspace_.session(), name_message))));
+          challenge_button("move=" + std::to_string(i),
+                           translated(describe_input(move, workspace_.session(), name_message))));
     }
     if (play_.tool && page_.targets.empty())
       page_.prompt = is_message_move(*play_.tool)
@@ -256,8 +252,8 @@ class ChallengeText {
     const std::int64_t current =
         challenge::parameter_value(workspace_.session().setup(), allowed.name);
     for (const std::int64_t value : allowed.values) {
-      row.values.push_back(action("set=" + allowed.name + "=" + format_parameter(info, value),
-                                  value_label(info, value)));
+      row.values.push_back(challenge_button(
+          "set=" + allowed.name + "=" + format_parameter(info, value), value_label(info, value)));
       row.values.back().on = value == current;
     }
   }
@@ -299,23 +295,24 @@ class ChallengeText {
   void add_earlier_work() {
     if (play_.is_of_solution) return;
     if (play_.previous)
-      page_.options.push_back(action("restore", t("Restore my previous attempt"), Icon::undo));
+      page_.options.push_back(
+          challenge_button("restore", t("Restore my previous attempt"), Icon::undo));
     const SolvedChallenge* solved = workspace_.saved.solution_of(play_.reference.id);
     if (solved == nullptr || is_solved(workspace_, play_)) return;
     if (!page_.result && page_.is_at_start)
       page_.earlier_success = t("You have already solved this challenge.");
     // The answer "impossible" has no moves to show.
     if (!play_.breaks() || solved->score > 0)
-      page_.options.push_back(action("accepted", t("Open my solution"), Icon::check));
+      page_.options.push_back(challenge_button("accepted", t("Open my solution"), Icon::check));
   }
 
   void add_options() {
     std::vector<ChallengeButton>& options = page_.options;
     const bool has_hint = play_.hints_shown < rules_.hints.size();
     if (is_own_success()) {
-      options.push_back(action("share", t("Copy solution link"), Icon::link));
+      options.push_back(challenge_button("share", t("Copy solution link"), Icon::link));
       if (play_.par && *play_.par < play_.replay.score)
-        options.push_back(action("solution", t("Show the solution")));
+        options.push_back(challenge_button("solution", t("Show the solution")));
       if (has_editable_code(workspace_, play_) && workspace_.host.edit_code)
         options.push_back(code_button());
       if (!workspace_.saved.done.empty() && !workspace_.embedded)
@@ -324,16 +321,17 @@ class ChallengeText {
     }
     if (play_.is_of_solution || is_solved(workspace_, play_)) return;
     if (has_hint)
-      options.push_back(
-          action("hint", play_.hints_shown == 0 ? t("Hint") : t("Another hint"), Icon::question));
+      options.push_back(challenge_button(
+          "hint", play_.hints_shown == 0 ? t("Hint") : t("Another hint"), Icon::question));
     else if (rules_.solution || find_listed(play_.reference.id) != nullptr)
-      options.push_back(action("solution", t("Show the solution")));
+      options.push_back(challenge_button("solution", t("Show the solution")));
     if (play_.breaks() && !play_.has_penalty)
-      options.push_back(
-          action("impossible", t("{} (+{} if wrong)", {t("It's impossible"), penalty_moves})));
+      options.push_back(challenge_button(
+          "impossible", t("{} (+{} if wrong)", {t("It's impossible"), penalty_moves})));
     if (play_.breaks() && (!page_.result || page_.result->text != penalty_note()))
       page_.requirements.push_back(penalty_note());
-    if (play_.has_changes()) options.push_back(action("reset", t("Start over"), Icon::restart));
+    if (play_.has_changes())
+      options.push_back(challenge_button("reset", t("Start over"), Icon::restart));
     if (has_editable_code(workspace_, play_) && !workspace_.host.edit_code)
       options.push_back(
           {"challenge.open", std::string(t("Open my edited script")), "open_file", Icon::folder});
@@ -367,7 +365,7 @@ class ChallengeText {
 
   void add_tab(ChallengePlay::Pane pane, const Phrase& label, Icon icon) {
     ChallengeButton tab =
-        action("show=" + std::string(enumerator_name_of(pane)), translated(label), icon);
+        challenge_button("show=" + std::string(enumerator_name_of(pane)), translated(label), icon);
     tab.on = play_.pane == pane;
     tab.is_tab = true;
     page_.options.push_back(std::move(tab));
@@ -440,21 +438,21 @@ class ChallengeText {
   void add_main_buttons() {
     std::vector<ChallengeButton>& buttons = page_.main_buttons;
     const ChallengeButton back =
-        action("back", t("Back"), Icon::none, workspace_.timeline->cursor_us() > 0);
+        challenge_button("back", t("Back"), Icon::none, workspace_.timeline->cursor_us() > 0);
     if (play_.job.is_running()) {
-      buttons = {action("cancel", t("Cancel"))};
+      buttons = {challenge_button("cancel", t("Cancel"))};
     } else if (is_solved(workspace_, play_) && !play_.is_of_solution) {
-      buttons = {action("reset", t("Start over")), next_challenge()};
+      buttons = {challenge_button("reset", t("Start over")), next_challenge()};
       buttons.back().enabled = is_own_success();
     } else if (play_.is_of_solution) {
-      if (!play_.breaks()) buttons.push_back(action("test", t("Test it")));
-      buttons.push_back(action("attempt", t("Back to my attempt")));
+      if (!play_.breaks()) buttons.push_back(challenge_button("test", t("Test it")));
+      buttons.push_back(challenge_button("attempt", t("Back to my attempt")));
     } else if (play_.breaks()) {
-      buttons = {action("undo", t("Undo"), Icon::none, !play_.replay.moves.empty()), back,
-                 action("step", t("Step"), Icon::none, !is_at_end(workspace_))};
+      buttons = {challenge_button("undo", t("Undo"), Icon::none, !play_.replay.moves.empty()), back,
+                 challenge_button("step", t("Step"), Icon::none, !is_at_end(workspace_))};
     } else {
       if (has_editable_code(workspace_, play_)) buttons.push_back(code_button());
-      buttons.push_back(action("test", t("Test my fix")));
+      buttons.push_back(challenge_button("test", t("Test my fix")));
       // The last button is the primary one, and there is no fix to test yet.
       if (!workspace_.stage.has_code_editor && play_.attempt == play_.reference.setup)
         std::reverse(buttons.begin(), buttons.end());
@@ -468,6 +466,11 @@ class ChallengeText {
 };
 
 }  // namespace
+
+ChallengeButton challenge_button(const std::string& verb, std::string_view label, Icon icon,
+                                 bool enabled) {
+  return {"challenge." + verb, std::string(label), "challenge:" + verb, icon, enabled};
+}
 
 ChallengePage challenge_page(const Workspace& workspace, const ChallengePlay& play) {
   return ChallengeText(workspace, play).page();

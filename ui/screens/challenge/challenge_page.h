@@ -26,6 +26,10 @@ struct ChallengeButton {
   bool is_tab = false;  // an option that chooses the pane, and is drawn above it
 };
 
+// The control "challenge.VERB", which gives the command "challenge:VERB".
+ChallengeButton challenge_button(const std::string& verb, std::string_view label,
+                                 Icon icon = Icon::none, bool enabled = true);
+
 struct ChallengeParameter {
   std::string label;
   std::string sentence;

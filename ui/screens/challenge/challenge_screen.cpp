@@ -13,6 +13,7 @@
 #include "ui/screens/lesson/lesson_frame.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/code_edit.h"
+#include "ui/workspace/commands.h"
 #include "ui/workspace/link_view.h"
 #include "ui/workspace/workspace.h"
 
@@ -26,7 +27,7 @@ struct ChallengePlaces : LessonPlaces {
 
 namespace {
 
-ChallengePlaces challenge_places(const Scene& scene, const Rect& window, const ChallengePage& page,
+ChallengePlaces challenge_places(Scene& scene, const Rect& window, const ChallengePage& page,
                                  bool has_editor, float parameters_height) {
   const bool has_little_text = has_editor && !page.result && !page.diagram;
   float text_height = (has_little_text ? 0 : window.h * 0.37f) + parameters_height;
@@ -59,8 +60,7 @@ ChallengePlaces challenge_places(const Scene& scene, const Rect& window, const C
 }
 
 std::string challenge_keys(const Workspace& workspace, const ChallengePage& page) {
-  const ImGuiIO& io = ImGui::GetIO();
-  if (workspace.overlay != Overlay::none || io.KeyCtrl || io.KeyAlt || io.KeySuper) return {};
+  if (!has_plain_keys(workspace)) return {};
   if (ImGui::IsKeyPressed(ImGuiKey_RightArrow)) return "challenge:step";
   if (ImGui::IsKeyPressed(ImGuiKey_LeftArrow)) return "challenge:back";
   if (ImGui::IsKeyPressed(ImGuiKey_Home, false)) return "challenge:seek=0";
@@ -104,14 +104,13 @@ std::optional<std::string> challenge_action_for(const ChallengePlay& play, std::
   return std::nullopt;
 }
 
-std::string draw_transport(const Scene& scene, const ChallengePlay& play, Controls& controls,
-                           const Rect& rect) {
+void draw_transport(Workspace& workspace, const ChallengePlay& play, const Rect& rect) {
   begin_region("challenge time line", rect, palette().ground);
-  std::string command;
+  Controls& controls = workspace.controls;
   Rect place{rect.x + px(8), rect.y, rect.h, rect.h};
   const auto add = [&](const std::string& verb, Icon icon, std::string_view tooltip) {
     if (button(controls, "transport." + verb, place, {.icon = icon, .tip = tooltip, .plain = true}))
-      command = "challenge:" + verb;
+      workspace.command("challenge", verb);
     place.x += place.w;
   };
   add("toggle_play", play.keeps_playing ? Icon::pause : Icon::play,
@@ -120,44 +119,22 @@ std::string draw_transport(const Scene& scene, const ChallengePlay& play, Contro
     add("back", Icon::step_back, t("Back"));
     add("step", Icon::step, t("Step"));
   }
-  const Time until_us = scene.session().setup().until_us;
+  const Time until_us = workspace.session().setup().until_us;
   const Rect track = Rect::between({place.x + px(8), rect.y}, rect.max());
-  if (const auto time_us = draw_time_track(scene, controls, track, 0, until_us)) {
+  if (const auto time_us = draw_time_track(workspace, controls, track, 0, until_us)) {
     const Time grain_us = until_us >= seconds(1) ? milliseconds(1) : 1;
-    command = "challenge:seek=" +
-              format_duration(std::clamp<Time>(*time_us, 0, until_us) / grain_us * grain_us);
+    const Time rounded_us = std::clamp<Time>(*time_us, 0, until_us) / grain_us * grain_us;
+    workspace.command("challenge", "seek=" + format_duration(rounded_us));
   }
   end_region();
-  return command;
-}
-
-std::string draw_main_buttons(Controls& controls, const ChallengePage& page,
-                              const LessonPlaces& at) {
-  begin_region("challenge buttons", at.buttons, palette().panel);
-  const Rect row = at.button_row();
-  const Zoom zoom(large_type);
-  std::string command;
-  float x = row.x;
-  for (const ChallengeButton& one : page.main_buttons) {
-    const bool is_main = &one == &page.main_buttons.back();
-    const ButtonLook look{
-        .label = one.label, .loud = is_main && one.enabled, .enabled = one.enabled};
-    const float width = is_main ? row.right() - x : std::max(button_width(look), row.w * 0.24f);
-    if (button(controls, one.name, {x, row.y, std::round(width), row.h}, look))
-      command = one.command;
-    x += std::round(width) + px(7);
-  }
-  end_region();
-  return command;
 }
 
 // The pane's title, or the last event, and the tabs that choose the pane.
-std::string draw_pane_bar(const ChallengePlay& play, Controls& controls, const ChallengePage& page,
-                          const Rect& rect) {
+void draw_pane_bar(Workspace& workspace, const ChallengePlay& play, const ChallengePage& page,
+                   const Rect& rect) {
   begin_region("challenge caption", rect, palette().ground);
   const bool is_narrow = rect.w < px(700);
   const float height = px(44);
-  std::string command;
   const auto look_of = [&](const ChallengeButton& tab) {
     return ButtonLook{.icon = tab.icon,
                       .label = tab.label,
@@ -176,8 +153,8 @@ std::string draw_pane_bar(const ChallengePlay& play, Controls& controls, const C
   for (const ChallengeButton& tab : page.options) {
     if (!tab.is_tab) continue;
     const Rect place{x, rect.bottom() - height, width_of(tab), height};
-    if ((is_narrow ? stacked_button : button)(controls, tab.name, place, look_of(tab)))
-      command = tab.command;
+    if ((is_narrow ? stacked_button : button)(workspace.controls, tab.name, place, look_of(tab)))
+      workspace.command(tab.command);
     x += place.w;
   }
   const bool is_title = play.pane != ChallengePlay::Pane::network;
@@ -199,13 +176,12 @@ std::string draw_pane_bar(const ChallengePlay& play, Controls& controls, const C
                   i == 0 ? lines[i] : rest);
   }
   end_region();
-  return command;
 }
 
 // `position` is the number of steps up to the cursor. Without it no row can be selected, and the
 // diagram opens at its end.
-std::string draw_diagram_pane(Controls& controls, SequenceRows& rows, const ChallengePage& page,
-                              std::optional<std::size_t> position, const Rect& rect) {
+void draw_diagram_pane(Workspace& workspace, SequenceRows& rows, const ChallengePage& page,
+                       std::optional<std::size_t> position, const Rect& rect) {
   begin_region("challenge diagram", rect, palette().ground);
   const std::size_t steps = page.diagram->steps.size();
   const SequenceRows::Focus focus{std::max<std::size_t>(position.value_or(steps), 1) - 1,
@@ -213,37 +189,36 @@ std::string draw_diagram_pane(Controls& controls, SequenceRows& rows, const Chal
   Column caption(rect.x + px(12), rect.y + px(6), rect.w - px(24));
   if (!page.diagram->property.empty() && rect.h >= px(320))
     caption.paragraph(Type::caption, palette().muted, translated(page.diagram->faults));
-  const auto row = rows.frame(controls, "challenge.diagram", page.diagram, focus,
+  const auto row = rows.frame(workspace.controls, "challenge.diagram", page.diagram, focus,
                               Rect::between({rect.x, caption.y() - px(6)}, rect.max()));
   if (steps == 0 && page.diagram->property.empty()) {
     Column note(rect.x + px(12), rect.y + px(64), rect.w - px(24));
     note.paragraph(Type::body, palette().muted, t("Nothing has been sent yet. Step forward."));
   }
   end_region();
-  return position && row && *row < steps ? "challenge:row=" + std::to_string(*row + 1) : "";
+  if (position && row && *row < steps)
+    workspace.command("challenge", "row=" + std::to_string(*row + 1));
 }
 
-void draw_rules_pane(Controls& controls, const ChallengePage& page, const Rect& rect) {
+void draw_rules_pane(Workspace& workspace, const ChallengePage& page, const Rect& rect) {
   begin_region("challenge rules", rect, palette().ground, Region::scrolls);
   const bool compact = rect.w < px(700);
   const float margin = px(compact ? 12 : 32);
   Column column(rect.x + margin, rect.y - ImGui::GetScrollY() + px(compact ? 6 : 24),
                 std::min(rect.w - 2 * margin, px(page.lines_are_code ? 1000 : 720)));
-  draw_challenge_rules(controls, page, column, compact);
+  draw_challenge_rules(workspace, page, column, compact);
   end_scrolling_region(column.y());
 }
 
 }  // namespace
 
-std::string ChallengeScreen::draw_pane(Workspace& workspace, const ChallengePage& page,
-                                       const Rect& rect, std::vector<Input>& chosen_moves) {
+void ChallengeScreen::draw_pane(Workspace& workspace, const ChallengePage& page, const Rect& rect) {
   const Rect bar{rect.x, rect.y, rect.w, px(rect.w < px(700) ? 46 : 50)};
-  const std::string chosen = draw_pane_bar(play_, workspace.controls, page, bar);
+  draw_pane_bar(workspace, play_, page, bar);
   Rect body = Rect::between({rect.x, bar.bottom()}, rect.max());
-  std::string command;
   Rect time_line;
   if (play_.pane == ChallengePlay::Pane::rules) {
-    draw_rules_pane(workspace.controls, page, body);
+    draw_rules_pane(workspace, page, body);
   } else if (play_.pane == ChallengePlay::Pane::messages && page.diagram) {
     // After a change to the fix, the open run is no longer the counterexample.
     const std::optional<std::size_t> position = counterexample_position(workspace, play_);
@@ -251,22 +226,25 @@ std::string ChallengeScreen::draw_pane(Workspace& workspace, const ChallengePage
       body.h -= px(44);
       time_line = {body.x, body.bottom(), body.w, px(44)};
     }
-    command = draw_diagram_pane(workspace.controls, diagram_, page, position, body);
+    draw_diagram_pane(workspace, diagram_, page, position, body);
   } else {
-    LessonStage::Drawn drawn =
+    const LessonStage::Drawn drawn =
         stage_.draw(workspace, workspace.controls, body, challenge_offers(workspace, play_));
     time_line = drawn.time_line;
-    chosen_moves = std::move(drawn.chosen);
+    // A drag can choose several moves, and each move changes which others are possible.
+    for (const Input& move : drawn.chosen) {
+      const std::vector<Input> moves = possible_moves(workspace, play_);
+      const auto found = std::find(moves.begin(), moves.end(), move);
+      if (found != moves.end())
+        workspace.command("challenge", "move=" + std::to_string(found - moves.begin()));
+    }
   }
-  const std::string moved =
-      time_line.h > 0 ? draw_transport(workspace, play_, workspace.controls, time_line) : "";
-  if (!moved.empty()) return moved;
-  return chosen.empty() ? command : chosen;
+  if (time_line.h > 0) draw_transport(workspace, play_, time_line);
 }
 
-std::string ChallengeScreen::draw_parameters(Workspace& workspace, const ChallengePage& page,
-                                             const ChallengePlaces& at) {
-  if (page.parameters.empty()) return {};
+void ChallengeScreen::draw_parameters(Workspace& workspace, const ChallengePage& page,
+                                      const ChallengePlaces& at) {
+  if (page.parameters.empty()) return;
   const Rect& rect = at.parameters;
   begin_region("challenge parameters", rect, palette().panel, Region::scrolls);
   draw::line(ImGui::GetWindowDrawList(), {rect.x, rect.y + 1}, {rect.right(), rect.y + 1},
@@ -274,22 +252,20 @@ std::string ChallengeScreen::draw_parameters(Workspace& workspace, const Challen
   const float margin = px(at.compact ? 16 : 32);
   const float top = rect.y - ImGui::GetScrollY();
   Column column(rect.x + margin, top + px(at.compact ? 8 : 14), rect.w - 2 * margin);
-  std::string command = draw_challenge_parameters(workspace.controls, page, column, at.compact);
+  draw_challenge_parameters(workspace, page, column, at.compact);
   parameters_height_ = std::ceil(column.y() - top);
   end_scrolling_region(column.y() - px(4));
-  return command;
 }
 
-std::string ChallengeScreen::draw_text(Workspace& workspace, const ChallengePage& page,
-                                       const ChallengePlaces& at) {
+void ChallengeScreen::draw_text(Workspace& workspace, const ChallengePage& page,
+                                const ChallengePlaces& at) {
   const Rect& rect = at.text;
   begin_region("challenge text", rect, palette().panel, Region::scrolls);
   const float margin = px(at.compact ? 16 : 32);
   const float top = rect.y - ImGui::GetScrollY();
   Column column(rect.x + margin, top + px(at.compact ? 10 : 24), rect.w - 2 * margin);
   const bool lists_steps = at.pane.h == 0 && play_.counterexample;
-  std::string command =
-      draw_challenge_text(workspace.controls, page, column, at.compact, lists_steps);
+  draw_challenge_text(workspace, page, column, at.compact, lists_steps);
   // A new result is at the top, and a new hint is at the bottom.
   const std::string subject =
       page.goal + (page.result ? page.result->heading + page.result->text : "");
@@ -297,7 +273,19 @@ std::string ChallengeScreen::draw_text(Workspace& workspace, const ChallengePage
   if (std::exchange(hints_shown_, page.hints.size()) < page.hints.size())
     ImGui::SetScrollY(std::max(0.f, column.y() - top - rect.h));
   end_scrolling_region(column.y());
-  return command;
+}
+
+// A player who presses Step repeatedly must not hit the button that replaces it.
+void ChallengeScreen::draw_buttons(Workspace& workspace, const ChallengePage& page,
+                                   const ChallengePlaces& at) {
+  if (!is_solved(workspace, play_)) unsolved_s_ = workspace.now_s;
+  const bool is_just_solved = is_solved(workspace, play_) && workspace.now_s - unsolved_s_ < 1.5;
+  if (is_just_solved) workspace.touched_s = workspace.now_s;  // keeps the window's clock running
+  begin_region("challenge buttons", at.buttons, palette().panel);
+  const Rect row = at.button_row();
+  const Zoom zoom(large_type);
+  draw_main_buttons(workspace, page.main_buttons, row, row.w * 0.24f, is_just_solved);
+  end_region();
 }
 
 void ChallengeScreen::draw(Workspace& workspace, const Rect& window) {
@@ -305,44 +293,24 @@ void ChallengeScreen::draw(Workspace& workspace, const Rect& window) {
   const ChallengePlaces at =
       challenge_places(workspace, window, page, shows_code(workspace) && !workspace.covers_editor(),
                        page.parameters.empty() ? 0 : std::max(parameters_height_, px(58)));
-  workspace.places = {};
-  workspace.places.form = at.compact ? Form::narrow : Form::wide;
   workspace.places.canvas = at.pane.h > 0 ? at.pane : at.stage;
   workspace.places.code = at.code;
   workspace.controls.default_focus =
       asks_for_reason(workspace, play_) ? page.targets.front().name : page.main_buttons.back().name;
-  std::string command = challenge_keys(workspace, page);
+  if (const std::string key = challenge_keys(workspace, page); !key.empty()) workspace.command(key);
   // On a phone, the editor would hide the run and most of the goal.
   if (std::exchange(is_first_frame_, false) && !at.compact && workspace.host.edit_code &&
       !workspace.embedded && has_editable_code(workspace, play_))
-    command = "code";
-  const auto take = [&](std::string wanted) {
-    if (!wanted.empty()) command = std::move(wanted);
-  };
-  take(draw_text(workspace, page, at));
-  take(draw_parameters(workspace, page, at));
-  // A player who presses Step repeatedly must not hit the button that replaces it.
-  if (!is_solved(workspace, play_)) unsolved_s_ = workspace.now_s;
-  std::string pressed = draw_main_buttons(workspace.controls, page, at);
-  if (is_solved(workspace, play_) && workspace.now_s - unsolved_s_ < 1.5)
-    workspace.touched_s = workspace.now_s;  // keeps the window's clock running
-  else
-    take(std::move(pressed));
-  std::vector<Input> chosen_moves;
-  if (at.pane.h > 0) take(draw_pane(workspace, page, at.pane, chosen_moves));
-  take(top_bar(workspace, at.header,
-               {.section = CatalogueSection::challenges,
-                .title = std::string(translated(play_.reference, play_.reference.title)),
-                .detail = page.position,
-                .offers_lab = true}));
-  // A drag can choose several moves, and each move changes which others are possible.
-  for (const Input& move : chosen_moves) {
-    const std::vector<Input> moves = possible_moves(workspace, play_);
-    const auto found = std::find(moves.begin(), moves.end(), move);
-    if (found != moves.end())
-      workspace.command("challenge", "move=" + std::to_string(found - moves.begin()));
-  }
-  if (!command.empty()) workspace.command(command, {});
+    workspace.command("code");
+  draw_text(workspace, page, at);
+  draw_parameters(workspace, page, at);
+  draw_buttons(workspace, page, at);
+  if (at.pane.h > 0) draw_pane(workspace, page, at.pane);
+  top_bar(workspace, at.header,
+          {.section = CatalogueSection::challenges,
+           .title = std::string(translated(play_.reference, play_.reference.title)),
+           .detail = page.position,
+           .offers_lab = true});
 }
 
 ChallengeScreen::ChallengeScreen(to::Challenge opened)

@@ -42,12 +42,10 @@ class ChallengeScreen : public Screen {
   bool has_own_keys() const override { return true; }
 
  private:
-  // These functions return the command that the player gave, or nothing.
-  std::string draw_pane(Workspace& workspace, const ChallengePage& page, const Rect& rect,
-                        std::vector<Input>& chosen_moves);
-  std::string draw_text(Workspace& workspace, const ChallengePage& page, const ChallengePlaces& at);
-  std::string draw_parameters(Workspace& workspace, const ChallengePage& page,
-                              const ChallengePlaces& at);
+  void draw_pane(Workspace& workspace, const ChallengePage& page, const Rect& rect);
+  void draw_text(Workspace& workspace, const ChallengePage& page, const ChallengePlaces& at);
+  void draw_parameters(Workspace& workspace, const ChallengePage& page, const ChallengePlaces& at);
+  void draw_buttons(Workspace& workspace, const ChallengePage& page, const ChallengePlaces& at);
 
   to::Challenge opened_;
   ChallengePlay play_;

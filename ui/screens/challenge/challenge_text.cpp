@@ -5,23 +5,23 @@
 #include "ui/screens/lesson/lesson_frame.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
 namespace {
 
-bool framed_button(Controls& controls, const ChallengeButton& one, const Rect& rect,
+void framed_button(Workspace& workspace, const ChallengeButton& one, const Rect& rect,
                    const ButtonLook& look) {
-  const bool is_pressed = button(controls, one.name, rect, look);
+  if (button(workspace.controls, one.name, rect, look)) workspace.command(one.command);
   if (one.on) draw::frame(ImGui::GetWindowDrawList(), rect, palette().sky, px(7), px(2));
-  return is_pressed;
 }
 
 class ChallengeColumn {
  public:
-  ChallengeColumn(Controls& controls, Column& column, bool compact)
-      : controls_(controls), column_(column), compact_(compact) {}
+  ChallengeColumn(Workspace& workspace, Column& column, bool compact)
+      : workspace_(workspace), column_(column), compact_(compact) {}
 
-  std::string draw(const ChallengePage& page, bool lists_steps) {
+  void draw(const ChallengePage& page, bool lists_steps) {
     // A phone has room for a result, the steps or the tools' targets only if the task follows them.
     const bool goal_follows = compact_ && (page.result || lists_steps);
     const bool summary_follows =
@@ -59,11 +59,10 @@ class ChallengeColumn {
     }
     if (!page.is_solved) options(page.options);
     if (page.requirements_heading.empty()) remarks(page.requirements);
-    return command_;
   }
 
   // A parameter's name stands beside its values if they fit in one line, and above them otherwise.
-  std::string draw_parameters(const std::vector<ChallengeParameter>& parameters) {
+  void draw_parameters(const std::vector<ChallengeParameter>& parameters) {
     float indent = 0;
     for (const ChallengeParameter& parameter : parameters)
       indent = std::max(indent, draw::text_width(Type::strong, parameter.label) + px(10));
@@ -75,7 +74,6 @@ class ChallengeColumn {
       if (!is_beside) column_.advance(name.h);
       row(parameter.values, is_beside ? indent : 0);
     }
-    return command_;
   }
 
   void draw_rules(const ChallengePage& page) {
@@ -170,10 +168,11 @@ class ChallengeColumn {
   }
 
   void row(const std::vector<ChallengeButton>& buttons, float indent = 0) {
-    const ButtonFlow flow{.side = px(44), .gap = px(6), .indent = indent};
+    const ButtonFlow flow{.side = px(44), .gap = px(6)};
     const Zoom zoom(1.12f);
-    const std::string pressed = draw_button_flow(controls_, column_, buttons, flow);
-    if (!pressed.empty()) command_ = pressed;
+    Column rest(column_.x() + indent, column_.y(), column_.width() - indent);
+    draw_button_flow(workspace_, rest, buttons, flow);
+    column_.advance(rest.y() - column_.y());
   }
 
   // Short labels share a line, and long ones wrap.
@@ -191,49 +190,57 @@ class ChallengeColumn {
     const Zoom zoom(1.12f);
     const ButtonLook look{.icon = Icon::hand, .label = one.label, .on = true, .left = true};
     const Rect rect = column_.take(button_height(look, column_.width(), least));
-    if (framed_button(controls_, one, rect, look)) command_ = one.command;
+    framed_button(workspace_, one, rect, look);
     column_.skip(4);
   }
 
-  Controls& controls_;
+  Workspace& workspace_;
   Column& column_;
   bool compact_;
-  std::string command_;
 };
 
 }  // namespace
 
-std::string draw_button_flow(Controls& controls, Column& column,
-                             std::span<const ChallengeButton> buttons, const ButtonFlow& flow) {
-  std::string command;
-  if (buttons.empty()) return command;
-  Rect place{column.x() + flow.indent, column.take(flow.side + flow.gap).y, 0, flow.side};
+void draw_button_flow(Workspace& workspace, Column& column,
+                      std::span<const ChallengeButton> buttons, const ButtonFlow& flow) {
+  Flow rows(column, flow.side, flow.gap);
   for (const ChallengeButton& one : buttons) {
     const ButtonLook look{
         .icon = one.icon, .label = one.label, .on = one.on, .enabled = one.enabled};
-    place.w = std::max(flow.side, std::min(button_width(look), column.width()));
-    if (place.right() > column.x() + column.width() + 1)
-      place = {column.x(), column.take(flow.side + flow.gap).y, place.w, flow.side};
-    if (framed_button(controls, one, place, look)) command = one.command;
-    if (!flow.spoken_prefix.empty()) controls.describe(one.name, flow.spoken_prefix + one.label);
-    place.x += place.w + flow.gap;
+    const float width = std::max(flow.side, std::min(button_width(look), column.width()));
+    framed_button(workspace, one, rows.take(width), look);
+    if (!flow.spoken_prefix.empty())
+      workspace.controls.describe(one.name, flow.spoken_prefix + one.label);
   }
-  return command;
 }
 
-std::string draw_challenge_text(Controls& controls, const ChallengePage& page, Column& column,
-                                bool compact, bool lists_steps) {
-  return ChallengeColumn(controls, column, compact).draw(page, lists_steps);
+void draw_main_buttons(Workspace& workspace, std::span<const ChallengeButton> buttons,
+                       const Rect& row, float width_min, bool ignores_press) {
+  Rect place = row;
+  for (const ChallengeButton& one : buttons) {
+    const bool is_main = &one == &buttons.back();
+    const ButtonLook look{
+        .label = one.label, .loud = is_main && one.enabled, .enabled = one.enabled};
+    place.w = std::round(is_main ? row.right() - place.x : std::max(button_width(look), width_min));
+    if (button(workspace.controls, one.name, place, look) && !ignores_press)
+      workspace.command(one.command);
+    place.x += place.w + px(6);
+  }
 }
 
-std::string draw_challenge_parameters(Controls& controls, const ChallengePage& page, Column& column,
-                                      bool compact) {
-  return ChallengeColumn(controls, column, compact).draw_parameters(page.parameters);
+void draw_challenge_text(Workspace& workspace, const ChallengePage& page, Column& column,
+                         bool compact, bool lists_steps) {
+  ChallengeColumn(workspace, column, compact).draw(page, lists_steps);
 }
 
-void draw_challenge_rules(Controls& controls, const ChallengePage& page, Column& column,
+void draw_challenge_parameters(Workspace& workspace, const ChallengePage& page, Column& column,
+                               bool compact) {
+  ChallengeColumn(workspace, column, compact).draw_parameters(page.parameters);
+}
+
+void draw_challenge_rules(Workspace& workspace, const ChallengePage& page, Column& column,
                           bool compact) {
-  ChallengeColumn(controls, column, compact).draw_rules(page);
+  ChallengeColumn(workspace, column, compact).draw_rules(page);
 }
 
 }  // namespace netsplit::ui

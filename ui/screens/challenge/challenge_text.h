@@ -13,20 +13,22 @@ namespace netsplit::ui {
 struct ButtonFlow {
   float side = 0;  // the height, and the least width
   float gap = 0;
-  float indent = 0;                // of the first line
   std::string spoken_prefix = {};  // the text view puts it before each label
 };
 
-// These functions return the command that the player gave, or nothing. `compact` is for phones and
-// small frames. With `lists_steps`, the text includes the steps of a diagram that has no room.
-std::string draw_button_flow(Controls& controls, Column& column,
-                             std::span<const ChallengeButton> buttons, const ButtonFlow& flow);
-std::string draw_challenge_text(Controls& controls, const ChallengePage& page, Column& column,
-                                bool compact, bool lists_steps);
-std::string draw_challenge_parameters(Controls& controls, const ChallengePage& page, Column& column,
-                                      bool compact);
+void draw_button_flow(Workspace& workspace, Column& column,
+                      std::span<const ChallengeButton> buttons, const ButtonFlow& flow);
+// The last button is the main one, and takes the rest of the row.
+void draw_main_buttons(Workspace& workspace, std::span<const ChallengeButton> buttons,
+                       const Rect& row, float width_min, bool ignores_press = false);
 
-void draw_challenge_rules(Controls& controls, const ChallengePage& page, Column& column,
+// `compact` is for phones and small frames. With `lists_steps`, the text includes the steps of a
+// diagram that has no room.
+void draw_challenge_text(Workspace& workspace, const ChallengePage& page, Column& column,
+                         bool compact, bool lists_steps);
+void draw_challenge_parameters(Workspace& workspace, const ChallengePage& page, Column& column,
+                               bool compact);
+void draw_challenge_rules(Workspace& workspace, const ChallengePage& page, Column& column,
                           bool compact);
 
 }  // namespace netsplit::ui

@@ -39,21 +39,18 @@ float DesignScreen::own_controls(Workspace& workspace, const Rect& room) {
   const Rect place{right - width - px(state_.shows_run && !is_narrow ? 8 : 0),
                    std::round(room.center().y - height / 2), width, height};
   const std::string_view command = state_.shows_run ? "design:result" : "design:run";
-  if (button(workspace.controls, command, place, look)) pressed_ = command;
+  if (button(workspace.controls, command, place, look)) workspace.command(command);
   return place.x;
 }
 
 void DesignScreen::draw_result(Workspace& workspace, const Rect& rect) {
   workspace.places.canvas = rect;
   const Zoom large_screen(rect.w >= px(1000) && rect.h >= px(860) ? 1.2f : 1.f);
-  if (state_.page == ResultPage::verdict) {
-    if (std::string command = verdict_page(workspace, loop_, rect); !command.empty())
-      pressed_ = std::move(command);
-    return;
-  }
+  if (state_.page == ResultPage::verdict) return verdict_page(workspace, loop_, rect);
   if (state_.page == ResultPage::comparison) {
     if (comparison_.frame(workspace, *state_.finding, rect))
-      pressed_ = loop_.current_verdict(workspace) != nullptr ? "design:verdict" : "design:steps";
+      workspace.command("design",
+                        loop_.current_verdict(workspace) != nullptr ? "verdict" : "steps");
     return;
   }
   Rect steps = rect;
@@ -63,8 +60,7 @@ void DesignScreen::draw_result(Workspace& workspace, const Rect& rect) {
     const float height = notice_height(workspace, *notice, rect.w - 2 * margin) + margin;
     begin_region("notice", {rect.x, rect.y, rect.w, height}, palette().ground);
     Column column(rect.x + margin, rect.y + margin, rect.w - 2 * margin);
-    if (const std::string_view command = notice_card(workspace, column, *notice); !command.empty())
-      pressed_ = command;
+    notice_card(workspace, column, *notice);
     end_region();
     steps = Rect::between({rect.x, rect.y + height}, rect.max());
   }
@@ -101,11 +97,11 @@ void DesignScreen::verify_button(Workspace& workspace, const Rect& rect) {
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
   if (!task.job.is_running()) {
     const ButtonLook look{.label = t("Verify"), .loud = true, .type = Type::title};
-    if (button(workspace.controls, "check", rect, look)) pressed_ = "verify";
+    if (button(workspace.controls, "check", rect, look)) workspace.command("verify");
     return;
   }
   if (button(workspace.controls, "check.cancel", rect, {.label = t("Cancel")}))
-    pressed_ = "check_cancel:verify";
+    workspace.command("check_cancel:verify");
   const float done = static_cast<float>(task.progress.elapsed_ms) /
                      static_cast<float>(std::max<std::int64_t>(task.request.time_ms_max, 1));
   draw::fill(
@@ -182,28 +178,22 @@ void DesignScreen::draw_tabs(Workspace& workspace, const Rect& rect) {
 }
 
 void DesignScreen::draw(Workspace& workspace, const Rect& window) {
-  if (state_.shows_run || workspace.shows_network_alone()) {
-    LabScreen::draw(workspace, window);
-  } else {
-    const bool is_narrow = window.w < px(workspace.is_figure ? 960 : 700);
-    // Two columns have no current tab, so the preview needs the one that restore() would choose.
-    if (!is_narrow && workspace.overlay == Overlay::share) shows_code_tab_ = !has_result();
-    workspace.places = {};
-    workspace.places.form = is_narrow ? Form::narrow : Form::wide;
-    workspace.places.top = {window.x, window.y, window.w, top_bar_height()};
-    TopBar bar = location(workspace);
-    bar.own_controls = [&](const Rect& room) { return own_controls(workspace, room); };
-    if (std::string command = top_bar(workspace, workspace.places.top, bar); !command.empty())
-      pressed_ = std::move(command);
-    const Rect body = Rect::between({window.x, workspace.places.top.bottom()}, window.max());
-    if (workspace.is_picture)
-      draw_result(workspace, body);
-    else if (is_narrow)
-      draw_tabs(workspace, body);
-    else
-      draw_columns(workspace, body);
-  }
-  if (!pressed_.empty()) workspace.command(std::exchange(pressed_, {}), {});
+  if (state_.shows_run || workspace.shows_network_alone())
+    return LabScreen::draw(workspace, window);
+  const bool is_narrow = window.w < px(workspace.is_figure ? 960 : 700);
+  // Two columns have no current tab, so the preview needs the one that restore() would choose.
+  if (!is_narrow && workspace.overlay == Overlay::share) shows_code_tab_ = !has_result();
+  workspace.places = {};
+  workspace.places.form = is_narrow ? Form::narrow : Form::wide;
+  workspace.places.top = {window.x, window.y, window.w, top_bar_height()};
+  top_bar(workspace, workspace.places.top, own_top_bar(workspace));
+  const Rect body = Rect::between({window.x, workspace.places.top.bottom()}, window.max());
+  if (workspace.is_picture)
+    draw_result(workspace, body);
+  else if (is_narrow)
+    draw_tabs(workspace, body);
+  else
+    draw_columns(workspace, body);
 }
 
 }  // namespace netsplit::ui

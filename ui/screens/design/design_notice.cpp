@@ -209,7 +209,7 @@ float notice_height(const Workspace& workspace, const DesignNotice& notice, floa
   return NoticeLayout(workspace, notice, width).height();
 }
 
-std::string_view notice_card(Workspace& workspace, Column& column, const DesignNotice& notice) {
+void notice_card(Workspace& workspace, Column& column, const DesignNotice& notice) {
   const NoticeLayout layout(workspace, notice, column.width());
   const Rect card = column.take(layout.height());
   const Surface surface = ImGui::GetWindowDrawList();
@@ -225,9 +225,9 @@ std::string_view notice_card(Workspace& workspace, Column& column, const DesignN
   column.skip(10);
   const Rect place{card.right() - layout.margin - layout.button.x,
                    card.center().y - layout.button.y / 2, layout.button.x, layout.button.y};
-  const bool is_pressed = !notice.button.empty() && button(workspace.controls, notice.command,
-                                                           place, {.label = notice.button});
-  return is_pressed ? notice.command : std::string_view();
+  if (!notice.button.empty() &&
+      button(workspace.controls, notice.command, place, {.label = notice.button}))
+    workspace.command(notice.command);
 }
 
 }  // namespace netsplit::ui

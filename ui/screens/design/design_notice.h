@@ -25,7 +25,6 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
 std::optional<DesignNotice> steps_notice(const Workspace& workspace, const DesignLoop& loop);
 
 float notice_height(const Workspace& workspace, const DesignNotice& notice, float width);
-// Draws a card. Returns the command of its button if that was pressed, and otherwise nothing.
-std::string_view notice_card(Workspace& workspace, Column& column, const DesignNotice& notice);
+void notice_card(Workspace& workspace, Column& column, const DesignNotice& notice);
 
 }  // namespace netsplit::ui

@@ -65,7 +65,6 @@ class DesignScreen : public LabScreen {
   ComparisonPage comparison_;
   CodeListing listing_;
   bool shows_code_tab_ = true;  // on a phone
-  std::string pressed_;         // a command, which waits until the frame has been drawn
 };
 
 }  // namespace netsplit::ui

@@ -72,7 +72,7 @@ class VerdictPage {
                  result_.outcome != VerifyOutcome::not_tested),
         shows_details_(loop.state().shows_details || !is_pass_) {}
 
-  std::string draw() {
+  void draw() {
     headline();
     properties();
     if (!shows_details_ && result_.outcome != VerifyOutcome::only_as_written) {
@@ -83,19 +83,13 @@ class VerdictPage {
         column_.skip(12);
       }
     }
-    if (!loop_.is_variation_replayed()) notice(replay_notice(workspace_, loop_));
+    const std::optional<DesignNotice> replay = replay_notice(workspace_, loop_);
+    if (replay && !loop_.is_variation_replayed()) notice_card(workspace_, column_, *replay);
     if (is_pass_) buttons();
     if (shows_details_) details();
-    return command_;
   }
 
  private:
-  void notice(const std::optional<DesignNotice>& shown) {
-    if (!shown) return;
-    const std::string_view command = notice_card(workspace_, column_, *shown);
-    if (!command.empty()) command_ = command;
-  }
-
   void text(float indent, float width, Type type, ImU32 ink, std::string_view words) {
     column_.advance(
         draw::paragraph(surface_, column_.x() + indent, column_.y(), width, type, ink, words));
@@ -133,7 +127,7 @@ class VerdictPage {
   void show_button(std::size_t finding, const Rect& place) {
     const std::string number = std::to_string(finding);
     if (button(workspace_.controls, "check.open." + number, place, {.label = t("Show the run")}))
-      command_ = "check_open:" + number;
+      workspace_.command("check_open", number);
     column_.advance(std::max(0.f, place.bottom() - column_.y()));
   }
 
@@ -179,7 +173,7 @@ class VerdictPage {
     Rect place = column_.take(px(workspace_.touch || is_narrow_ ? 44 : 32));
     const auto add = [&](const char* command, const ButtonLook& look) {
       place.w = button_width(look);
-      if (button(workspace_.controls, command, place, look)) command_ = command;
+      if (button(workspace_.controls, command, place, look)) workspace_.command(command);
       place.x += place.w + px(8);
     };
     add("design:details",
@@ -321,7 +315,6 @@ class VerdictPage {
   bool is_narrow_;
   bool is_pass_;
   bool shows_details_;  // a pass hides its counts until the user asks for them
-  std::string command_;
 };
 
 }  // namespace
@@ -342,16 +335,15 @@ DesignNotice verdict_headline(const Workspace& workspace, const DesignLoop& loop
   return {sign.icon, sign.ink, headline_text(result.headline)};
 }
 
-std::string verdict_page(Workspace& workspace, const DesignLoop& loop, const Rect& rect) {
+void verdict_page(Workspace& workspace, const DesignLoop& loop, const Rect& rect) {
   begin_region("verdict", rect, palette().ground, Region::scrolls);
   const bool is_narrow = rect.w < px(560);
   const Zoom larger(is_narrow ? 1.f : 1.12f);
   const float margin = px(is_narrow ? 12 : 22);
   Column column(rect.x + margin, rect.y + px(16) - ImGui::GetScrollY(),
                 std::min(rect.w - 2 * margin, px(820)));
-  std::string command = VerdictPage(workspace, loop, column).draw();
+  VerdictPage(workspace, loop, column).draw();
   end_scrolling_region(column.y() + px(8));
-  return command;
 }
 
 }  // namespace netsplit::ui

@@ -11,8 +11,7 @@ namespace netsplit::ui {
 // The verdict in one line, with its sign. Requires: the loop has a verdict.
 DesignNotice verdict_headline(const Workspace& workspace, const DesignLoop& loop);
 
-// Returns the command that the user gave, or nothing. Requires: the loop has a verdict.
-[[nodiscard]] std::string verdict_page(Workspace& workspace, const DesignLoop& loop,
-                                       const Rect& rect);
+// Requires: the loop has a verdict.
+void verdict_page(Workspace& workspace, const DesignLoop& loop, const Rect& rect);
 
 }  // namespace netsplit::ui

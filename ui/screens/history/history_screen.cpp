@@ -8,6 +8,7 @@
 #include "ui/panels/top_bar.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/commands.h"
 
 namespace netsplit::ui {
 namespace {
@@ -80,8 +81,6 @@ Status open_any_file(Workspace& workspace, std::string_view bytes, std::string_v
     case FileKind::history:
       break;
   }
-  if (!workspace.host.jobs)
-    return Error{phrase("Checks need Web Workers, which this browser does not support.")};
   const std::string_view file = name.substr(name.find_last_of("/\\") + 1);
   workspace.go_to(to::History{std::move(text).value(),
                               std::string(file.empty() ? t("Recorded history") : file)});
@@ -105,25 +104,21 @@ void HistoryScreen::choose_next(Workspace& workspace, bool back) {
   history_.choose_next_misfit(*workspace.host.jobs, back);
 }
 
-std::string HistoryScreen::keyboard(Workspace& workspace) {
-  const ImGuiIO& io = ImGui::GetIO();
-  if (workspace.overlay != Overlay::none || io.KeyCtrl || io.KeyAlt || io.KeySuper ||
-      !workspace.controls.focus.empty())
-    return {};
+void HistoryScreen::keyboard(Workspace& workspace) {
+  if (!has_plain_keys(workspace) || !workspace.controls.focus.empty()) return;
   const auto hit = [&](ImGuiKey key) {
     const bool pressed = ImGui::IsKeyPressed(key);
     if (pressed) workspace.touched_s = workspace.now_s;
     return pressed;
   };
   if (hit(ImGuiKey_Escape)) {
-    if (history_.chosen < 0) return "back";
+    if (history_.chosen < 0) return workspace.command("back");
     history_.choose(*workspace.host.jobs, -1);
   }
   if (hit(ImGuiKey_RightArrow)) choose_next(workspace, false);
   if (hit(ImGuiKey_LeftArrow)) choose_next(workspace, true);
   if (hit(ImGuiKey_UpArrow)) history_.time.zoom(TimeView::zoom_notch, 0.5);
   if (hit(ImGuiKey_DownArrow)) history_.time.zoom(1 / TimeView::zoom_notch, 0.5);
-  return {};
 }
 
 void HistoryScreen::draw(Workspace& workspace, const Rect& window) {
@@ -131,9 +126,9 @@ void HistoryScreen::draw(Workspace& workspace, const Rect& window) {
   workspace.places = {};
   workspace.places.form = narrow ? Form::narrow : Form::wide;
   workspace.places.canvas = window;
-  const std::string key_command = keyboard(workspace);
+  keyboard(workspace);
   const Rect head{window.x, window.y, window.w, top_bar_height()};
-  const std::string command = top_bar(workspace, head, {.title = history_.request.source});
+  top_bar(workspace, head, {.title = history_.request.source});
   const Rect rest = Rect::between({window.x, head.bottom()}, window.max());
   if (!history_.view) {
     results(workspace, rest);
@@ -146,8 +141,6 @@ void HistoryScreen::draw(Workspace& workspace, const Rect& window) {
     diagram(workspace, {rest.x, rest.y, rest.w - w, rest.h});
     results(workspace, {rest.right() - w, rest.y, w, rest.h});
   }
-  if (!command.empty() || !key_command.empty())
-    workspace.command(command.empty() ? key_command : command, {});
 }
 
 // --- The diagram -----------------------------------------------------------------------------

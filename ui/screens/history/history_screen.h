@@ -18,7 +18,6 @@ namespace netsplit::ui {
 // Errors: one sentence; what is open stays.
 Status open_any_file(Workspace& workspace, std::string_view bytes, std::string_view name);
 
-// Requires: the host can run jobs.
 class HistoryScreen : public PageScreen {
  public:
   explicit HistoryScreen(to::History file)
@@ -33,8 +32,7 @@ class HistoryScreen : public PageScreen {
   bool is_working() const override { return history_.working(); }
 
  private:
-  // Returns the command that a key gave, or nothing.
-  std::string keyboard(Workspace& workspace);
+  void keyboard(Workspace& workspace);
   void diagram(Workspace& workspace, const Rect& rect);
   void arrange(const Rect& rect);
   void reveal_chosen();

@@ -100,7 +100,7 @@ void HomeScreen::draw(Workspace& workspace, const Rect& window) {
   workspace.places.form = is_roomy ? Form::wide : Form::narrow;
   workspace.places.canvas = window;
   const Rect bar{window.x, window.y, window.w, top_bar_height()};
-  const std::string command = top_bar(workspace, bar, {.shows_ways = true});
+  top_bar(workspace, bar, {.shows_ways = true});
   const std::string_view headline = t("Break a distributed system. See why.");
   workspace.controls.add_text(OutlineRole::title, headline);
 
@@ -126,7 +126,6 @@ void HomeScreen::draw(Workspace& workspace, const Rect& window) {
     demo_->draw(workspace, figure, is_roomy ? "" : headline);
   }
   if (side.w > 0) draw_home_side(workspace, side, is_roomy ? headline : "", tiles);
-  if (!command.empty()) workspace.command(command, {});
 }
 
 }  // namespace netsplit::ui

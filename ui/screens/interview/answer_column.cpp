@@ -17,7 +17,7 @@ class AnswerColumn {
   AnswerColumn(Workspace& workspace, const InterviewState& state, Column& column)
       : workspace_(workspace), state_(state), column_(column) {}
 
-  std::string draw() && {
+  void draw() {
     {
       const Zoom zoom(1.15f);
       column_.paragraph(Type::title, palette().text, said(state_.reference.challenge->goal));
@@ -40,15 +40,11 @@ class AnswerColumn {
     column_.skip(12);
     hints();
     further_buttons();
-    return std::move(command_);
   }
 
  private:
   std::string said(std::string_view text) const {
     return std::string(translated(state_.reference, text));
-  }
-  void take(std::string command) {
-    if (!command.empty()) command_ = std::move(command);
   }
   const Explanation* counterexample() const {
     return state_.shows_counterexample() ? workspace_.sequence.explanation.get() : nullptr;
@@ -103,12 +99,12 @@ class AnswerColumn {
     std::vector<ChallengeButton> buttons;
     buttons.reserve(unused.size());
     for (const challenge::PlacedStep& one : unused) {
-      buttons.push_back(interview_button("add=" + lane.id + "." + one.step->id,
+      buttons.push_back(challenge_button("add=" + lane.id + "." + one.step->id,
                                          said(one.step->name), Icon::plus));
     }
     ButtonFlow flow = flow_;
     flow.spoken_prefix = t("Add to “{}”:", {said(lane.title)}) + " ";
-    take(draw_button_flow(workspace_.controls, column_, buttons, flow));
+    draw_button_flow(workspace_, column_, buttons, flow);
   }
 
   void placeholder() {
@@ -177,7 +173,7 @@ class AnswerColumn {
     const std::string name = "challenge.step." + lane->id + "." + own->id;
     if (is_selected) workspace_.controls.default_focus = name;
     const Touch touch = touch_area(workspace_.controls, name, rect);
-    if (touch.pressed) command_ = "challenge:select=" + std::to_string(number);
+    if (touch.pressed) workspace_.command("challenge:select=" + std::to_string(number));
     workspace_.controls.describe(name, t("Step {}: {}", {number, text}), {}, is_selected);
     const ImU32 mark = mark_of(number);
     const ImU32 ground = touch.hovered ? p.hover : p.panel;
@@ -211,7 +207,7 @@ class AnswerColumn {
                             .left = true};
       const float height = button_height(look, inner.width(), flow_.side);
       if (button(workspace_.controls, "challenge.choose." + option.id, inner.take(height), look))
-        command_ = "challenge:choose=" + digits + "." + option.id;
+        workspace_.command("challenge:choose=" + digits + "." + option.id);
       inner.skip(3);
     }
     const auto is_in_lane = [&](std::size_t other) {
@@ -219,11 +215,11 @@ class AnswerColumn {
              state_.steps[other - 1].lane == step.lane;
     };
     ChallengeButton buttons[] = {
-        interview_button("up", t("Earlier"), Icon::chevron_up, is_in_lane(number - 1)),
-        interview_button("down", t("Later"), Icon::chevron_down, is_in_lane(number + 1)),
-        interview_button("remove", t("Remove"), Icon::trash)};
+        challenge_button("up", t("Earlier"), Icon::chevron_up, is_in_lane(number - 1)),
+        challenge_button("down", t("Later"), Icon::chevron_down, is_in_lane(number + 1)),
+        challenge_button("remove", t("Remove"), Icon::trash)};
     for (ChallengeButton& one : buttons) one.command += "=" + digits;
-    take(draw_button_flow(workspace_.controls, inner, buttons, flow_));
+    draw_button_flow(workspace_, inner, buttons, flow_);
     column_.advance(inner.y() - column_.y() + px(3));
   }
 
@@ -237,41 +233,35 @@ class AnswerColumn {
   }
 
   void further_buttons() {
-    std::vector<ChallengeButton> buttons{interview_button("code", t("Open as code"), Icon::code)};
+    std::vector<ChallengeButton> buttons{challenge_button("code", t("Open as code"), Icon::code)};
     const InterviewRound& round = state_.round();
     if (state_.hints_shown == round.hints.size() && !round.solution.empty())
-      buttons.push_back(interview_button("solution", t("Show the solution")));
+      buttons.push_back(challenge_button("solution", t("Show the solution")));
     if (state_.answer != Answer{})
-      buttons.push_back(interview_button("reset", t("Start over"), Icon::restart));
+      buttons.push_back(challenge_button("reset", t("Start over"), Icon::restart));
     if (state_.previous && state_.previous != state_.answer)
-      buttons.push_back(interview_button("restore", t("Restore my previous attempt"), Icon::undo));
+      buttons.push_back(challenge_button("restore", t("Restore my previous attempt"), Icon::undo));
     draw::line(ImGui::GetWindowDrawList(), {column_.x(), column_.y()},
                {column_.x() + column_.width(), column_.y()}, palette().line, px(1));
     column_.skip(10);
-    take(draw_button_flow(workspace_.controls, column_, buttons, flow_));
+    draw_button_flow(workspace_, column_, buttons, flow_);
   }
 
   Workspace& workspace_;
   const InterviewState& state_;
   Column& column_;
   ButtonFlow flow_ = interview_flow(workspace_);
-  std::string command_;
 };
 
 }  // namespace
-
-ChallengeButton interview_button(const std::string& verb, std::string_view label, Icon icon,
-                                 bool enabled) {
-  return {"challenge." + verb, std::string(label), "challenge:" + verb, icon, enabled};
-}
 
 ButtonFlow interview_flow(const Workspace& workspace) {
   const bool by_finger = workspace.touch || workspace.places.form == Form::narrow;
   return {std::round(by_finger ? std::max(44 * unzoomed_scale(), px(30)) : px(28)), px(4)};
 }
 
-std::string draw_answer_column(Workspace& workspace, const InterviewState& state, Column& column) {
-  return AnswerColumn(workspace, state, column).draw();
+void draw_answer_column(Workspace& workspace, const InterviewState& state, Column& column) {
+  AnswerColumn(workspace, state, column).draw();
 }
 
 void draw_spoken_text(Workspace& workspace, Column& column, Type type, ImU32 ink,

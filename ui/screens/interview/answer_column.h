@@ -9,14 +9,9 @@
 
 namespace netsplit::ui {
 
-// The control "challenge.VERB", which gives the command "challenge:VERB".
-ChallengeButton interview_button(const std::string& verb, std::string_view label,
-                                 Icon icon = Icon::none, bool enabled = true);
-
 ButtonFlow interview_flow(const Workspace& workspace);
 
-// Returns the command that the candidate gave, or nothing.
-std::string draw_answer_column(Workspace& workspace, const InterviewState& state, Column& column);
+void draw_answer_column(Workspace& workspace, const InterviewState& state, Column& column);
 
 // Draws a paragraph, and adds it to the text view.
 void draw_spoken_text(Workspace& workspace, Column& column, Type type, ImU32 ink,

@@ -6,6 +6,7 @@
 
 #include "core/library/challenge/rules.h"
 #include "core/library/library.h"
+#include "ui/screens/challenge/challenge_commands.h"
 #include "ui/workspace/challenge_progress.h"
 #include "ui/workspace/explained_run.h"
 #include "ui/workspace/workspace.h"
@@ -14,8 +15,6 @@ namespace netsplit::ui {
 namespace {
 
 using InterviewPhase = InterviewState::Phase;
-
-Error refusal_in_interview() { return Error{phrase("The challenge does not allow that now.")}; }
 
 Answer answer_of(std::size_t round, const std::vector<challenge::PlacedStep>& steps) {
   Answer answer{round, {}};
@@ -83,7 +82,7 @@ void InterviewPlay::load_answer(Workspace& workspace, const Answer& answer) {
   request.scenario = design_;
   request.finding = finding_;
   request.property = found_property_;
-  job_ = JobHandle(*workspace.host.jobs, write_job(request));
+  job_ = workspace.start_job(request);
 }
 
 // Without a property, the whole run is explained, and no violation is given away.
@@ -171,7 +170,7 @@ Status InterviewPlay::add_step(Workspace& workspace, std::string_view lane_and_s
       return changed;
     }
   }
-  return refusal_in_interview();
+  return refusal_in_challenge();
 }
 
 // The value is the step's number, and for `choose` a dot and the option.
@@ -193,12 +192,12 @@ Status InterviewPlay::edit_step(Workspace& workspace, std::string_view verb,
     const auto option = std::find_if(options.begin(), options.end(), [&](const StepOption& one) {
       return one.id == value.substr(value.find('.') + 1);
     });
-    if (option == options.end()) return refusal_in_interview();
+    if (option == options.end()) return refusal_in_challenge();
     step.option = &*option;
   } else {
     selected = verb == "up" ? selected - 1 : selected + 1;
     if (selected < 1 || selected > steps.size() || steps[selected - 1].lane != step.lane)
-      return refusal_in_interview();
+      return refusal_in_challenge();
     std::swap(step, steps[selected - 1]);
   }
   Status changed = change_answer(workspace, answer_of(state_.answer.round, steps));
@@ -208,13 +207,11 @@ Status InterviewPlay::edit_step(Workspace& workspace, std::string_view verb,
 
 Status InterviewPlay::test(Workspace& workspace, bool earns_credit) {
   if (state_.phase == InterviewPhase::senseless) return Error{state_.order_problem.why};
-  if (!workspace.host.jobs)
-    return Error{phrase("Checks need Web Workers, which this browser does not support.")};
   if (state_.phase == InterviewPhase::replaying) show_run(workspace, design_.setup, "");
   JobRequest request;
   request.kind = JobKind::challenge;
   request.scenario = attempt();
-  job_ = JobHandle(*workspace.host.jobs, write_job(request));
+  job_ = workspace.start_job(request);
   earns_credit_ =
       earns_credit || answer_in(find_draft(workspace, state_.reference.id)) == state_.answer;
   state_.phase = InterviewPhase::searching;
@@ -252,7 +249,7 @@ Status InterviewPlay::act(Workspace& workspace, std::string_view verb, std::stri
     workspace.side_runs.at(0).scenario = workspace.scenario = design_;
     return workspace.show_run_on(ScreenKind::design);
   } else if (!verb.empty()) {
-    return refusal_in_interview();
+    return refusal_in_challenge();
   }
   return Done{};
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -9,6 +10,8 @@
 #include "ui/panels/top_bar.h"
 #include "ui/screens/interview/answer_column.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/command_actions.h"
+#include "ui/workspace/commands.h"
 #include "ui/workspace/explained_run.h"
 #include "ui/workspace/link_view.h"
 #include "ui/workspace/workspace.h"
@@ -76,15 +79,14 @@ ChallengeButton next_problem_button(const Workspace& workspace, const std::strin
 
 ChallengeButton interview_main_button(const Workspace& workspace, const InterviewState& state) {
   using enum InterviewState::Phase;
-  if (state.phase == searching) return interview_button("cancel", t("Cancel"));
-  if (state.phase != passed) return interview_button("test", t("Try to break it"));
-  if (!state.is_last_round()) return interview_button("next", t("Next round"));
+  if (state.phase == searching) return challenge_button("cancel", t("Cancel"));
+  if (state.phase != passed) return challenge_button("test", t("Try to break it"));
+  if (!state.is_last_round()) return challenge_button("next", t("Next round"));
   return next_problem_button(workspace, state.reference.id);
 }
 
 std::string interview_keys(const Workspace& workspace, const InterviewState& state) {
-  const ImGuiIO& io = ImGui::GetIO();
-  if (workspace.overlay != Overlay::none || io.KeyCtrl || io.KeyAlt || io.KeySuper) return {};
+  if (!has_plain_keys(workspace)) return {};
   if (ImGui::IsKeyPressed(ImGuiKey_RightArrow)) return "step";
   if (ImGui::IsKeyPressed(ImGuiKey_LeftArrow)) return "step_back";
   if (ImGui::IsKeyPressed(ImGuiKey_Space, false) && workspace.controls.focus.empty())
@@ -133,9 +135,8 @@ bool InterviewScreen::is_moving(const Workspace& workspace) const {
 std::optional<Status> InterviewScreen::command(Workspace& workspace, std::string_view name,
                                                std::string_view argument) {
   if (name == "challenge" && argument != "export") {
-    name = argument.substr(0, argument.find('='));
-    argument.remove_prefix(std::min(name.size() + 1, argument.size()));
-    if (name == "next" || name == "reset") shows_result_tab_ = false;
+    std::tie(name, argument) = actions::parts_of(argument, '=');
+    if (name == "next" || name == "reset" || name == "hint") shows_result_tab_ = false;
     if (name != "share" && name != "show") return play_.act(workspace, name, argument);
   }
   if (name == "undo") return play_.act(workspace, name, argument);
@@ -161,17 +162,13 @@ std::optional<Status> InterviewScreen::command(Workspace& workspace, std::string
   return Done{};
 }
 
-void InterviewScreen::take(std::string command) {
-  if (!command.empty()) pressed_ = std::move(command);
-}
-
 void InterviewScreen::draw_answer(Workspace& workspace, const Rect& rect) {
   const InterviewState& state = play_.state();
   begin_region("interview answer", rect, palette().panel, Region::scrolls);
   const float top = rect.y - ImGui::GetScrollY();
   const Zoom zoom(rect.w >= px(520) ? 1.25f : 1.1f);
   Column column(rect.x + px(15), top + px(12), rect.w - px(34));
-  take(draw_answer_column(workspace, state, column));
+  draw_answer_column(workspace, state, column);
   // A new round begins at the top, and a new hint is at the bottom.
   if (std::exchange(round_, state.answer.round) != state.answer.round) ImGui::SetScrollY(0);
   if (std::exchange(hints_shown_, state.hints_shown) < state.hints_shown)
@@ -190,7 +187,7 @@ float InterviewScreen::draw_heading(Workspace& workspace, const Rect& rect) {
   const Rect place{rect.right() - button_width(look) - px(8), rect.y + px(is_narrow ? 0 : 6),
                    button_width(look), height};
   if (button(workspace.controls, "challenge.view", place, look))
-    pressed_ = prefers_diagram_ ? "challenge:show=cards" : "challenge:show=sequence";
+    workspace.command("challenge", prefers_diagram_ ? "show=cards" : "show=sequence");
   draw::text_in(ImGui::GetWindowDrawList(), {column.x(), place.y, place.x - column.x(), height},
                 Type::strong, heading.ink, translated(heading.lead));
   column.advance(place.bottom() - px(is_narrow ? 9 : 2) - column.y());
@@ -244,8 +241,8 @@ void InterviewScreen::draw_pass(Workspace& workspace, const Rect& rect) {
   for (const Phrase& cost : state.grade.findings.front().steps)
     draw_spoken_text(workspace, column, Type::body, p.text, translated(cost));
   column.skip(14);
-  const ChallengeButton share = interview_button("share", t("Copy solution link"), Icon::link);
-  take(draw_button_flow(workspace.controls, column, {&share, 1}, interview_flow(workspace)));
+  const ChallengeButton share = challenge_button("share", t("Copy solution link"), Icon::link);
+  draw_button_flow(workspace, column, {&share, 1}, interview_flow(workspace));
   if (state.is_last_round()) {
     column.skip(10);
     draw_spoken_text(workspace, column, Type::caption, p.muted,
@@ -285,7 +282,8 @@ void InterviewScreen::draw_tabs(Workspace& workspace, const Rect& rect) {
   Rect place{rect.x + px(8), rect.y + px(2), rect.w / 2 - px(8), px(44)};
   for (const ButtonLook& look : looks) {
     const std::string tab = &look == looks ? "answer" : "result";
-    if (button(workspace.controls, "tab." + tab, place, look)) pressed_ = "challenge:show=" + tab;
+    if (button(workspace.controls, "tab." + tab, place, look))
+      workspace.command("challenge", "show=" + tab);
     place.x += place.w;
   }
   end_region();
@@ -296,23 +294,15 @@ void InterviewScreen::draw_footer(Workspace& workspace, const Rect& rect) {
   begin_region("interview buttons", rect, palette().panel);
   draw::fill(ImGui::GetWindowDrawList(), {rect.x, rect.y, rect.w, 1}, palette().line);
   const ChallengeButton buttons[] = {
-      interview_button("undo", t("Undo"), Icon::none, !state.undo.empty()),
-      interview_button("hint", t("Hint"), Icon::none,
+      challenge_button("undo", t("Undo"), Icon::none, !state.undo.empty()),
+      challenge_button("hint", t("Hint"), Icon::none,
                        state.hints_shown < state.round().hints.size()),
       interview_main_button(workspace, state)};
-  Rect place{rect.x + px(16), rect.y + px(8), 0, px(44)};
-  const float right = rect.right() - px(16);
+  if (state.selected == 0) workspace.controls.default_focus = buttons[2].name;
+  const Rect row{rect.x + px(16), rect.y + px(8), rect.w - px(32), px(44)};
   const Zoom zoom(1.15f);
-  for (const ChallengeButton& one : buttons) {
-    const bool is_main = &one == std::end(buttons) - 1;
-    const ButtonLook look{.label = one.label, .loud = is_main, .enabled = one.enabled};
-    place.w = std::round(is_main ? right - place.x : std::max(button_width(look), px(56)));
-    if (button(workspace.controls, one.name, place, look)) pressed_ = one.command;
-    if (is_main && state.selected == 0) workspace.controls.default_focus = one.name;
-    place.x += place.w + px(6);
-  }
+  draw_main_buttons(workspace, buttons, row, px(56));
   end_region();
-  if (pressed_ == "challenge:hint") shows_result_tab_ = false;
 }
 
 void InterviewScreen::draw(Workspace& workspace, const Rect& window) {
@@ -321,7 +311,8 @@ void InterviewScreen::draw(Workspace& workspace, const Rect& window) {
   workspace.places = {};
   workspace.places.form = is_narrow ? Form::narrow : Form::wide;
   const Rect bar{window.x, window.y, window.w, top_bar_height()};
-  take(interview_keys(workspace, state));
+  if (const std::string key = interview_keys(workspace, state); !key.empty())
+    workspace.command(key);
   const float width = std::round(std::clamp(window.w * 0.35f, px(370), px(600)));
   const Rect footer{window.x, window.bottom() - px(60), is_narrow ? window.w : width, px(60)};
   Rect answer = Rect::between({window.x, bar.bottom()}, {footer.right(), footer.y});
@@ -338,12 +329,11 @@ void InterviewScreen::draw(Workspace& workspace, const Rect& window) {
   const std::string round = t(is_narrow ? "{}/{}" : "Round {} of {}",
                               {state.answer.round, state.problem().rounds.size()});
   const std::string title(translated(state.reference, state.reference.title));
-  take(top_bar(workspace, bar,
-               {.section = CatalogueSection::challenges,
-                .title = is_narrow ? title + " " + round : title,
-                .detail = is_narrow ? "" : round,
-                .offers_lab = true}));
-  if (!pressed_.empty()) workspace.command(std::exchange(pressed_, {}), {});
+  top_bar(workspace, bar,
+          {.section = CatalogueSection::challenges,
+           .title = is_narrow ? title + " " + round : title,
+           .detail = is_narrow ? "" : round,
+           .offers_lab = true});
 }
 
 // The text view takes the task, the steps and the buttons from the outline of the controls.

@@ -38,7 +38,6 @@ class InterviewScreen : public Screen {
   bool has_own_keys() const override { return true; }
 
  private:
-  void take(std::string command);
   void draw_answer(Workspace& workspace, const Rect& rect);
   void draw_result(Workspace& workspace, const Rect& rect);
   void draw_pass(Workspace& workspace, const Rect& rect);
@@ -52,7 +51,6 @@ class InterviewScreen : public Screen {
   SequenceView diagram_;
   bool prefers_diagram_ = false;
   bool shows_result_tab_ = false;
-  std::string pressed_;  // the command of this frame
 
   // What the screen last reacted to, by playing or by scrolling.
   InterviewState::Phase phase_{};

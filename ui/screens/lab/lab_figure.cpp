@@ -160,11 +160,10 @@ void draw_history_or_data(Scene& scene, SpaceTimeDrawing& diagram, Rect rect,
   if (rect.w > 0) diagram.draw_lesson(scene, surface, rect, compared_end_us.value_or(0));
 }
 
-std::string draw_figure_transport(Workspace& workspace, Rect row) {
-  std::string command;
+void draw_figure_transport(Workspace& workspace, Rect row) {
   if (figure_play_button(workspace, row, true)) {
     if (workspace.over()) workspace.seek_time(0);
-    command = "toggle_play";
+    workspace.command("toggle_play");
   }
   if (const std::optional<std::size_t> finding = shown_finding(workspace)) {
     const ButtonLook look{.label = t("Show the counterexample"), .loud = true};
@@ -173,7 +172,7 @@ std::string draw_figure_transport(Workspace& workspace, Rect row) {
       workspace.after_drawing([&workspace, finding] { open_finding(workspace, *finding); });
       workspace.play(true);
     }
-    return command;
+    return;
   }
   const Timeline& timeline = *workspace.timeline;
   const Time known_us = std::max({timeline.head().now_us(), timeline.cursor_us(), Time{1}});
@@ -183,7 +182,6 @@ std::string draw_figure_transport(Workspace& workspace, Rect row) {
   const Rect track = Rect::between({row.x + px(10), row.y}, {row.right() + px(12), row.bottom()});
   if (const auto to_us = draw_time_track(workspace, workspace.controls, track, 0, length_us))
     workspace.stop_at(*to_us);
-  return command;
 }
 
 }  // namespace
@@ -252,12 +250,11 @@ void LabFigure::draw(Workspace& workspace, const TopBar& bar, std::span<Scene* c
   const FigurePlaces at = arrange_figure(workspace, window, variants.empty() ? 3.f : 2.f, 1);
   if (workspace.sequence.is_open) {
     sequence_.frame(workspace, Rect::between(at.stage.min(), window.max()));
-    (void)top_bar(workspace, at.head, bar);
-    return;
+    return top_bar(workspace, at.head, bar);
   }
   begin_region("figure foot", at.foot, palette().panel);
   draw_figure_caption(workspace.controls, at.caption, run_caption(workspace, !variants.empty()));
-  const std::string command = draw_figure_transport(workspace, at.controls);
+  draw_figure_transport(workspace, at.controls);
   end_region();
 
   begin_region("figure stage", at.stage, palette().ground);
@@ -267,9 +264,8 @@ void LabFigure::draw(Workspace& workspace, const TopBar& bar, std::span<Scene* c
   std::vector<Input> chosen = picker_.frame(workspace, workspace.controls, panes_.front().network,
                                             network, fault_offers(workspace, common_faults()));
   end_region();
-  (void)top_bar(workspace, at.head, bar);
+  top_bar(workspace, at.head, bar);
   for (Input& input : chosen) workspace.apply(std::move(input));
-  if (!command.empty()) workspace.command(command, {});
 }
 
 }  // namespace netsplit::ui

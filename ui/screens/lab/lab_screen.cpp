@@ -359,21 +359,21 @@ float LabScreen::own_controls(Workspace& workspace, const Rect& room) {
   return run_controls(workspace, state_, panels_.seed_field, room);
 }
 
+TopBar LabScreen::own_top_bar(Workspace& workspace) {
+  TopBar bar = location(workspace);
+  bar.own_controls = [this, &workspace](const Rect& room) { return own_controls(workspace, room); };
+  return bar;
+}
+
 void LabScreen::draw(Workspace& workspace, const Rect& window) {
   panels_.compare.follow(workspace);
-  if (workspace.is_figure) {
-    TopBar bar = location(workspace);
-    bar.own_controls = [&](const Rect& room) { return own_controls(workspace, room); };
-    return figure_.draw(workspace, bar, panels_.compare.scenes(), window);
-  }
+  const TopBar bar = own_top_bar(workspace);
+  if (workspace.is_figure) return figure_.draw(workspace, bar, panels_.compare.scenes(), window);
   workspace.places = arrange(workspace, state_, window.w, window.h);
-  std::string command;
   if (workspace.places.form == Form::embedded) {
     embedded_frame(workspace, panels_);
   } else {
-    TopBar bar = location(workspace);
-    bar.own_controls = [&](const Rect& room) { return own_controls(workspace, room); };
-    command = top_bar(workspace, workspace.places.top, bar);
+    top_bar(workspace, workspace.places.top, bar);
     if (workspace.places.form == Form::narrow)
       narrow_frame(workspace, state_, panels_);
     else
@@ -381,7 +381,6 @@ void LabScreen::draw(Workspace& workspace, const Rect& window) {
   }
   reset_editor_for_new_run(workspace);
   editor_drawer(workspace, panels_.editor, state_.section, window.w, window.h);
-  if (!command.empty()) workspace.command(command, {});
 }
 
 void LabScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {

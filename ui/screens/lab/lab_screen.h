@@ -37,6 +37,7 @@ class LabScreen : public Screen {
   virtual TopBar location(const Workspace& workspace) const;
   // As TopBar::own_controls.
   virtual float own_controls(Workspace& workspace, const Rect& room);
+  TopBar own_top_bar(Workspace& workspace);
 
  private:
   void reset_editor_for_new_run(const Workspace& workspace);

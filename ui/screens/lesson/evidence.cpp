@@ -4,7 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/scenario/meters.h"
-#include "ui/panels/lesson_prompts.h"
+#include "ui/screens/lesson/lesson_frame.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/knobs.h"

@@ -4,10 +4,10 @@
 #include <cmath>
 
 #include "core/library/course.h"
-#include "ui/panels/lesson_prompts.h"
 #include "ui/panels/top_bar.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/commands.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -19,11 +19,12 @@ Rect LessonPlaces::button_row() const {
           px(compact ? 44 : 48)};
 }
 
-LessonPlaces lesson_places(const Scene& scene, const Rect& window, float text_height,
-                           bool text_only) {
+LessonPlaces lesson_places(Scene& scene, const Rect& window, float text_height, bool text_only) {
   LessonPlaces at;
   at.compact = scene.is_figure || window.w < px(900) || window.h < px(560);
   at.header = {0, 0, window.w, top_bar_height()};
+  scene.places = {};
+  scene.places.form = at.compact ? Form::narrow : Form::wide;
   const Rect rest{0, at.header.h, window.w, window.h - at.header.h};
   // A closing stage has no pages to turn in a figure.
   const bool has_buttons = !scene.is_picture && !(scene.is_figure && scene.has_exercise());
@@ -34,19 +35,19 @@ LessonPlaces lesson_places(const Scene& scene, const Rect& window, float text_he
                            : std::round(std::clamp(text_height, rest.h * 0.25f, rest.h * 0.48f));
     at.buttons = {0, window.h - buttons, window.w, buttons};
     at.text = {0, at.buttons.y - text, window.w, text};
-    at.stage = {0, rest.y, window.w, at.text.y - rest.y};
+    scene.places.canvas = at.stage = {0, rest.y, window.w, at.text.y - rest.y};
     return at;
   }
   const float side =
       std::round(std::min(std::clamp(window.w * 0.29f, px(320), px(480)), window.w * 0.46f));
   at.buttons = {window.w - side, window.h - buttons, side, buttons};
-  at.stage = {0, rest.y, text_only ? 0 : window.w - side, rest.h};
+  scene.places.canvas = at.stage = {0, rest.y, text_only ? 0 : window.w - side, rest.h};
   at.text = {at.stage.w, rest.y, window.w - at.stage.w, rest.h - buttons};
   if (text_only) at.buttons = {0, at.buttons.y, window.w, buttons};
   return at;
 }
 
-std::string draw_lesson_top_bar(Workspace& workspace, const LessonPlaces& at) {
+void draw_lesson_top_bar(Workspace& workspace, const LessonPlaces& at) {
   const CourseStep* step = find_in_course(workspace.scenario.id);
   const bool is_in_course = step != nullptr;
   std::string position;
@@ -56,51 +57,47 @@ std::string draw_lesson_top_bar(Workspace& workspace, const LessonPlaces& at) {
   }
   const CatalogueSection section =
       workspace.scenario.playground ? CatalogueSection::learn : CatalogueSection::topics;
-  return top_bar(workspace, at.header,
-                 {.section = is_in_course ? CatalogueSection::course : section,
-                  .title = std::string(translated(workspace.scenario, workspace.scenario.title)),
-                  .detail = position,
-                  .offers_lab = true});
+  top_bar(workspace, at.header,
+          {.section = is_in_course ? CatalogueSection::course : section,
+           .title = std::string(translated(workspace.scenario, workspace.scenario.title)),
+           .detail = position,
+           .offers_lab = true});
 }
 
-std::string draw_page_buttons(Controls& controls, const LessonPlaces& at, bool can_go_back,
-                              const NextAction& next) {
-  if (at.buttons.h <= 0) return {};
+void draw_page_buttons(Workspace& workspace, const LessonPlaces& at, bool can_go_back,
+                       const NextAction& next) {
+  if (at.buttons.h <= 0) return;
+  Controls& controls = workspace.controls;
   begin_region("lesson buttons", at.buttons, palette().panel);
   const Rect row = at.button_row();
   const Zoom zoom(large_type);
   const float back = std::round(row.w * 0.3f);
   controls.default_focus = next.awaits_task ? "guide.task" : "guide.next";
-  std::string command;
   if (button(controls, "guide.back", {row.x, row.y, back, row.h},
              {.label = t("Back"), .enabled = can_go_back}))
-    command = "lesson_previous";
+    workspace.command("lesson_previous");
   if (button(controls, "guide.next", {row.x + back + px(10), row.y, row.w - back - px(10), row.h},
              {.label = next.label,
               .loud = next.loud,
               .enabled = !next.command.empty() && !next.awaits_task}))
-    command = next.command;
+    workspace.command(next.command);
   end_region();
-  return command;
 }
 
-std::string page_keys(Scene& scene, const Controls& controls, const NextAction& next) {
-  const ImGuiIO& io = ImGui::GetIO();
-  if (scene.overlay != Overlay::none || io.KeyCtrl || io.KeyAlt || io.KeySuper ||
-      ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup))
-    return {};
+void page_keys(Workspace& workspace, const NextAction& next) {
+  if (!has_plain_keys(workspace) || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)) return;
   const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); };
-  const bool unfocused = controls.focus.empty();
-  if (pressed(ImGuiKey_RightArrow) || pressed(ImGuiKey_PageDown) ||
-      (unfocused && (pressed(ImGuiKey_Space) || pressed(ImGuiKey_Enter))))
-    return next.command;
-  if (pressed(ImGuiKey_LeftArrow) || pressed(ImGuiKey_PageUp)) return "lesson_previous";
-  if (pressed(ImGuiKey_Home)) return "lesson_restart";
-  if (pressed(ImGuiKey_Escape)) scene.lesson.term.clear();
+  const bool confirms =
+      workspace.controls.focus.empty() && (pressed(ImGuiKey_Space) || pressed(ImGuiKey_Enter));
+  const bool turns_page = pressed(ImGuiKey_RightArrow) || pressed(ImGuiKey_PageDown) || confirms;
+  if (turns_page && !next.command.empty()) workspace.command(next.command);
+  if (pressed(ImGuiKey_LeftArrow) || pressed(ImGuiKey_PageUp)) workspace.command("lesson_previous");
+  if (pressed(ImGuiKey_Home)) workspace.command("lesson_restart");
+  if (pressed(ImGuiKey_Escape)) workspace.lesson.term.clear();
   for (int i = 0; i < 9; ++i) {
-    if (pressed(static_cast<ImGuiKey>(ImGuiKey_1 + i))) return "answer:" + std::to_string(i);
+    if (pressed(static_cast<ImGuiKey>(ImGuiKey_1 + i)))
+      workspace.command("answer", std::to_string(i));
   }
-  return {};
 }
 
 // A dashed stub stands for the part of a live run that is no longer in memory. Returns the rest of
@@ -156,6 +153,19 @@ std::optional<Time> draw_time_track(const Scene& scene, Controls& controls, cons
   draw::fill(list, {rail.x, rail.y, played, rail.h}, p.sky, px(2));
   Surface(list).disc({rail.x + played, track.center().y}, px(6), p.text);
   return pointed_us;
+}
+
+void draw_titled_card(Column& column, Icon icon, ImU32 ink, std::string_view title,
+                      std::string_view text) {
+  column.begin_card(ink);
+  column.signed_paragraph(icon, ink, Type::strong, ink, title);
+  if (!text.empty()) column.paragraph(Type::body, palette().text, text);
+  column.end_card();
+}
+
+float titled_card_height(float width, std::string_view text) {
+  return px(30) + draw::paragraph(nullptr, 0, 0, width, Type::strong, 0, "M") +
+         draw::paragraph(nullptr, 0, 0, width - px(24), Type::body, 0, text);
 }
 
 void draw_lesson_card(Column& column, Icon icon, ImU32 ink, std::string_view title,

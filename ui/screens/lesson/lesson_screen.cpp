@@ -15,20 +15,19 @@
 namespace netsplit::ui {
 namespace {
 
-void draw_time_line(Workspace& workspace, LessonStoryline& storyline, Controls& controls,
-                    const Rect& rect) {
+void draw_time_line(Workspace& workspace, LessonStoryline& storyline, const Rect& rect) {
   begin_region("lesson time line", rect, palette().ground);
   const PageTransition& transition = workspace.stage.transition;
   const bool can_replay = !transition.is_arriving && transition.from_us < transition.to_us;
-  if (button(controls, "guide.replay", {rect.x + px(8), rect.y, rect.h, rect.h},
+  if (button(workspace.controls, "guide.replay", {rect.x + px(8), rect.y, rect.h, rect.h},
              {.icon = Icon::restart,
               .tip = t("Play this step again"),
               .plain = true,
               .enabled = can_replay}))
     workspace.after_drawing([&storyline, &workspace] { storyline.replay(workspace); });
   const Rect track = Rect::between({rect.x + rect.h + px(21), rect.y}, rect.max());
-  const std::optional<Time> time_us =
-      draw_time_track(workspace, controls, track, transition.to_us, lesson_length_us(workspace));
+  const std::optional<Time> time_us = draw_time_track(
+      workspace, workspace.controls, track, transition.to_us, lesson_length_us(workspace));
   if (time_us && !transition.is_arriving)
     workspace.after_drawing(
         [&storyline, &workspace, time_us] { storyline.rewind(workspace, *time_us); });
@@ -130,30 +129,27 @@ void LessonScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
                [&] { write_lesson_page(out, workspace, next_action(workspace), stage_text); });
 }
 
-std::string LessonScreen::draw_text(Scene& scene, Controls& controls, const Rect& rect,
-                                    bool compact) {
+void LessonScreen::draw_text(Workspace& workspace, const Rect& rect, bool compact) {
   begin_region("lesson text", rect, palette().panel, Region::scrolls);
-  if (std::exchange(scrolled_for_page_, scene.lesson.page) != scene.lesson.page)
+  if (std::exchange(scrolled_for_page_, workspace.lesson.page) != workspace.lesson.page)
     ImGui::SetScrollY(0);
   const float margin = px(compact ? 16 : 32);
   const float top = rect.y - ImGui::GetScrollY();
-  const bool centred = page_kind(scene) == LessonPage::takeaway && !compact;
+  const bool centred = page_kind(workspace) == LessonPage::takeaway && !compact;
   float above_css = compact ? 10 : 24;
   if (centred) above_css = 72;
   const float width = std::min(rect.w - 2 * margin, centred ? px(680) : rect.w);
   Column column(rect.x + std::round((rect.w - width) / 2), top + px(above_css), width);
-  std::string command = draw_lesson_page(scene, controls, column, compact);
+  draw_lesson_page(workspace, column, compact);
   text_height_ = column.y() + px(4) - top;
   end_scrolling_region(column.y());
-  return command;
 }
 
 // A lesson offers only the action that its task asks for.
-std::string LessonScreen::draw_stage(Workspace& workspace, Controls& controls, const Rect& rect) {
-  if (has_design_stage(workspace)) {
-    draw_time_line(workspace, storyline_, controls, design_stage_.draw(workspace, controls, rect));
-    return {};
-  }
+void LessonScreen::draw_stage(Workspace& workspace, const Rect& rect) {
+  Controls& controls = workspace.controls;
+  if (has_design_stage(workspace))
+    return draw_time_line(workspace, storyline_, design_stage_.draw(workspace, controls, rect));
   const LessonStep* step = step_told(workspace);
   const bool has_task = step != nullptr && step->wait && !storyline_.is_under_way();
   Offers offers;
@@ -161,10 +157,10 @@ std::string LessonScreen::draw_stage(Workspace& workspace, Controls& controls, c
   if (has_task) offers.hint = phrase("Your task: {}", {task_words(workspace, *step)});
   offers.are_ringed = true;
   const LessonStage::Drawn drawn = stage_.draw(workspace, controls, rect, offers);
-  draw_time_line(workspace, storyline_, controls, drawn.time_line);
-  if (drawn.chosen.empty()) return {};
+  draw_time_line(workspace, storyline_, drawn.time_line);
+  if (drawn.chosen.empty()) return;
   storyline_.choose_move(drawn.chosen.front());
-  return "lesson_show";
+  workspace.command("lesson_show");
 }
 
 // A reader who turns the pages with Enter arrives at a question's first answer, not at Skip.
@@ -180,25 +176,18 @@ void LessonScreen::focus_question(const Scene& scene, Controls& controls) {
 }
 
 void LessonScreen::draw(Workspace& workspace, const Rect& window) {
-  Controls& controls = workspace.controls;
   const LessonPage kind = page_kind(workspace);
   const LessonPlaces at = lesson_places(workspace, window, text_height_,
                                         kind == LessonPage::takeaway || kind == LessonPage::recap);
   const bool has_stage = at.stage.w > 0 && at.stage.h > 0;
-  workspace.places = {};
-  workspace.places.form = at.compact ? Form::narrow : Form::wide;
-  workspace.places.canvas = has_stage ? at.stage : window;
+  if (!has_stage) workspace.places.canvas = window;
   const NextAction next = next_action(workspace);
-  focus_question(workspace, controls);
-  std::string command = page_keys(workspace, controls, next);
-  const auto take = [&](std::string wanted) {
-    if (!wanted.empty()) command = std::move(wanted);
-  };
-  take(draw_text(workspace, controls, at.text, at.compact));
-  take(draw_page_buttons(controls, at, workspace.lesson.page > 0, next));
-  if (has_stage) take(draw_stage(workspace, controls, at.stage));
-  take(draw_lesson_top_bar(workspace, at));
-  if (!command.empty()) workspace.command(command, {});
+  focus_question(workspace, workspace.controls);
+  page_keys(workspace, next);
+  draw_text(workspace, at.text, at.compact);
+  draw_page_buttons(workspace, at, workspace.lesson.page > 0, next);
+  if (has_stage) draw_stage(workspace, at.stage);
+  draw_lesson_top_bar(workspace, at);
 }
 
 }  // namespace netsplit::ui

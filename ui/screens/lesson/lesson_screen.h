@@ -36,8 +36,8 @@ class LessonScreen : public Screen {
  private:
   bool is_rewound(const Scene& scene) const;
   void focus_question(const Scene& scene, Controls& controls);
-  std::string draw_text(Scene& scene, Controls& controls, const Rect& rect, bool compact);
-  std::string draw_stage(Workspace& workspace, Controls& controls, const Rect& rect);
+  void draw_text(Workspace& workspace, const Rect& rect, bool compact);
+  void draw_stage(Workspace& workspace, const Rect& rect);
 
   std::optional<std::size_t> first_page_;
   LessonBookmark& bookmark_;

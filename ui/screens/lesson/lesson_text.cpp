@@ -6,7 +6,6 @@
 #include "core/library/course.h"
 #include "core/library/library.h"
 #include "core/scenario/lessons/design_lesson.h"
-#include "ui/panels/lesson_prompts.h"
 #include "ui/screens/lesson/lesson_frame.h"
 #include "ui/screens/lesson/linked_text.h"
 #include "ui/text/strings.h"
@@ -16,40 +15,41 @@ namespace {
 
 class PageText {
  public:
-  PageText(Scene& scene, Controls& controls, Column& column, bool compact)
-      : scene_(scene), controls_(controls), column_(column), compact_(compact) {}
+  PageText(Workspace& workspace, Column& column, bool compact)
+      : workspace_(workspace), controls_(workspace.controls), column_(column), compact_(compact) {}
 
-  std::string draw() {
-    const Scenario& scenario = scene_.scenario;
-    const LessonPage kind = page_kind(scene_);
-    if (kind == LessonPage::recap) return recap(), command_;
+  void draw() {
+    const Scenario& scenario = workspace_.scenario;
+    const LessonPage kind = page_kind(workspace_);
+    if (kind == LessonPage::recap) return recap();
     progress();
     if (kind == LessonPage::introduction) {
       heading(said(scenario.title));
       body(said(scenario.summary), {});
     } else if (kind == LessonPage::step) {
-      step(*step_told(scene_));
+      step(*step_told(workspace_));
     } else {
       takeaway(scenario.takeaway);
       if (is_design_lesson(scenario)) skip_exercise();
     }
-    return command_;
   }
 
  private:
-  std::string_view said(std::string_view text) const { return translated(scene_.scenario, text); }
+  std::string_view said(std::string_view text) const {
+    return translated(workspace_.scenario, text);
+  }
   float body_type() const { return compact_ ? large_type : 1.39f; }
   void gap() { column_.skip(compact_ ? 8 : 20); }
 
   void progress() {
-    const std::size_t pages = scene_.scenario.lesson.size() + 1;
+    const std::size_t pages = workspace_.scenario.lesson.size() + 1;
     const Rect row = column_.take(px(4));
     const float pitch = (row.w + px(6)) / static_cast<float>(pages);
     for (std::size_t i = 0; i < pages; ++i) {
       draw::fill(
           ImGui::GetWindowDrawList(),
           {row.x + pitch * static_cast<float>(i), row.y, std::max(pitch - px(6), 1.f), row.h},
-          i < scene_.lesson.page ? palette().sky : palette().line, px(2));
+          i < workspace_.lesson.page ? palette().sky : palette().line, px(2));
     }
     column_.skip(compact_ ? 8 : 28);
   }
@@ -61,49 +61,83 @@ class PageText {
   }
 
   void body(std::string_view text, const std::vector<std::string>& terms) {
-    draw_linked_text(scene_, controls_, column_, text, terms, body_type(), compact_);
+    draw_linked_text(workspace_, controls_, column_, text, terms, body_type(), compact_);
   }
 
   void feedback() {
-    const Zoom zoom(large_type);
-    if (scene_.lesson.page >= 2) draw_answer_feedback(scene_, column_, scene_.lesson.page - 2);
+    if (workspace_.lesson.page < 2) return;
+    const std::optional<AnswerFeedback> feedback =
+        answer_feedback(workspace_, workspace_.lesson.page - 2);
+    if (!feedback) return;
+    const Palette& p = palette();
+    const bool is_right = feedback->kind == AnswerFeedback::Kind::right;
+    const bool is_wrong = feedback->kind == AnswerFeedback::Kind::wrong;
+    const Icon icon = is_right ? Icon::check : is_wrong ? Icon::cross : Icon::none;
+    const ImU32 ink = is_right ? p.green : is_wrong ? p.orange : p.sky;
+    draw_lesson_card(column_, icon, ink, feedback->heading, feedback->explanation);
   }
 
   float row_height() const { return px(compact_ ? 44 : 48); }
 
-  // A button as wide as the column. `border` is 0 for the usual one.
-  bool choice(std::string_view name, const ButtonLook& look, ImU32 border) {
+  // A button as wide as the column.
+  void choice(std::string_view name, const ButtonLook& look, std::string_view command) {
     const float least = row_height();
     const Zoom zoom(large_type);
     const Rect rect = column_.take(button_height(look, column_.width(), least));
-    const bool pressed = button(controls_, name, rect, look);
-    if (border != 0) draw::frame(ImGui::GetWindowDrawList(), rect, border, px(7), px(1.6f));
+    if (button(controls_, name, rect, look)) workspace_.command(command);
     column_.skip(compact_ ? 4 : 8);
-    return pressed;
+  }
+
+  // On a phone, short answers share a row, so that all of them are in sight.
+  void answers(const LessonStep& step) {
+    const float least = row_height();
+    const Zoom zoom(large_type);
+    const auto picked = workspace_.lesson.picked.find(step_index(workspace_));
+    const float gap = px(compact_ ? 4 : 6);
+    const float pitch = (column_.width() + gap) / static_cast<float>(step.answers.size());
+    const auto fits = [&](const std::string& answer) {
+      return draw::text_width(Type::body, said(answer)) + px(58) < pitch;
+    };
+    const bool shares_row = compact_ && std::all_of(step.answers.begin(), step.answers.end(), fits);
+    Rect row;
+    for (std::size_t i = 0; i < step.answers.size(); ++i) {
+      const bool is_picked = picked != workspace_.lesson.picked.end() && picked->second == i;
+      const ButtonLook look{.icon = is_picked ? Icon::dot : Icon::none,
+                            .label = said(step.answers[i]),
+                            .on = true,
+                            .enabled = !workspace_.stage.transition.is_arriving,
+                            .left = true};
+      const float height = button_height(look, column_.width(), least);
+      if (!shares_row || i == 0) row = column_.take(height + gap);
+      const Rect rect =
+          shares_row ? Rect{row.x + pitch * static_cast<float>(i), row.y, pitch - gap, height}
+                     : Rect{row.x, row.y, row.w, height};
+      if (button(controls_, "guide.answer." + std::to_string(i), rect, look))
+        workspace_.command("answer", std::to_string(i));
+      if (is_picked) draw::frame(ImGui::GetWindowDrawList(), rect, palette().sky, px(7), px(1.5f));
+    }
   }
 
   void question(const LessonStep& step) {
-    {
-      const Zoom zoom(body_type());
-      column_.paragraph(Type::strong, palette().text, said(step.question));
-      column_.skip(compact_ ? 5 : 10);
-    }
-    const float least = row_height();
-    const Zoom zoom(large_type);
-    command_ = draw_answers(scene_, controls_, column_, least);
+    const Zoom zoom(body_type());
+    column_.paragraph(Type::strong, palette().text, said(step.question));
+    column_.skip(compact_ ? 5 : 10);
   }
 
   void step(const LessonStep& step) {
     heading(said(step.title));
     body(said(step.text), step.terms);
     feedback();
-    if (!step.answers.empty()) question(step);
+    if (!step.answers.empty()) {
+      question(step);
+      answers(step);
+    }
     if (!step.wait) return;
-    const std::string label = task_words(scene_, step);
-    const bool is_ready = !scene_.stage.transition.is_arriving;
+    const std::string label = task_words(workspace_, step);
+    const bool is_ready = !workspace_.stage.transition.is_arriving;
     const ButtonLook look{
         .icon = Icon::hand, .label = label, .loud = is_ready, .enabled = is_ready, .left = true};
-    if (choice("guide.task", look, 0)) command_ = "lesson_show";
+    choice("guide.task", look, "lesson_show");
   }
 
   void aside(std::string_view title, std::string_view text, ImU32 ink) {
@@ -123,7 +157,7 @@ class PageText {
     aside(t("In real systems"), said(end.used_in), palette().text);
     gap();
     // Only the library's addresses are links: a shared lesson could label any address as a paper.
-    const Scenario* listed = find_scenario(scene_.scenario.id);
+    const Scenario* listed = find_scenario(workspace_.scenario.id);
     const bool linked = !end.url.empty() && listed != nullptr && listed->takeaway == end;
     const float top = column_.y();
     aside(t("Read more"), end.source, linked ? palette().sky : palette().text);
@@ -132,14 +166,14 @@ class PageText {
                                    {column_.x(), top, column_.width(), column_.y() - top});
     controls_.describe("guide.source", t("Read more"), end.source);
     if (touch.hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    if (touch.pressed) command_ = "lesson_source";
+    if (touch.pressed) workspace_.command("lesson_source");
   }
 
   void skip_exercise() {
-    const std::string& next = scene_.scenario.next;
-    if (scene_.embedded || find_listed(next) == nullptr) return;
+    const std::string& next = workspace_.scenario.next;
+    if (workspace_.embedded || find_listed(next) == nullptr) return;
     gap();
-    if (choice("guide.next_lesson", {.label = t("Next lesson")}, 0)) command_ = "learn:" + next;
+    choice("guide.next_lesson", {.label = t("Next lesson")}, "learn:" + next);
   }
 
   void recap() {
@@ -165,11 +199,10 @@ class PageText {
     column_.advance(bottom - column_.y());
   }
 
-  Scene& scene_;
+  Workspace& workspace_;
   Controls& controls_;
   Column& column_;
   bool compact_;
-  std::string command_;
 };
 
 }  // namespace
@@ -189,8 +222,8 @@ void draw_linked_text(Scene& scene, Controls& controls, Column& column, std::str
   }
 }
 
-std::string draw_lesson_page(Scene& scene, Controls& controls, Column& column, bool compact) {
-  return PageText(scene, controls, column, compact).draw();
+void draw_lesson_page(Workspace& workspace, Column& column, bool compact) {
+  PageText(workspace, column, compact).draw();
 }
 
 }  // namespace netsplit::ui

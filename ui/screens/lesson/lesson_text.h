@@ -6,7 +6,8 @@
 #include <vector>
 
 #include "ui/toolkit/widgets.h"
-#include "ui/workspace/scene.h"
+
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
 
@@ -14,7 +15,7 @@ namespace netsplit::ui {
 void draw_linked_text(Scene& scene, Controls& controls, Column& column, std::string_view text,
                       const std::vector<std::string>& terms, float zoom, bool compact);
 
-// Returns the command that the reader gave, or nothing. `compact` is for phones and small frames.
-std::string draw_lesson_page(Scene& scene, Controls& controls, Column& column, bool compact);
+// `compact` is for phones and small frames.
+void draw_lesson_page(Workspace& workspace, Column& column, bool compact);
 
 }  // namespace netsplit::ui

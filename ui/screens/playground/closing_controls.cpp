@@ -13,16 +13,16 @@ namespace {
 
 constexpr std::string_view slider_name = "guide.slider";
 
-ButtonLook reveal_look(const StageAction& reveal) {
-  return {.icon = Icon::question, .label = reveal.label, .plain = true, .left = true};
-}
-
 class ClosingControls {
  public:
-  ClosingControls(Controls& controls, Column& column)
-      : controls_(controls), column_(column), row_height_(px(44)), gap_(px(6)) {}
+  ClosingControls(Workspace& workspace, Column& column)
+      : workspace_(workspace),
+        controls_(workspace.controls),
+        column_(column),
+        row_height_(px(44)),
+        gap_(px(6)) {}
 
-  std::string draw(const ClosingStagePage& page, bool compact) {
+  void draw(const ClosingStagePage& page, bool compact) {
     const StageAction& reveal = page.reveal;
     const Zoom zoom(large_type);
     main_ = page.main.value_or(StageAction{});
@@ -51,11 +51,12 @@ class ClosingControls {
       column_.paragraph(Type::caption, palette().muted, page.tools_hint);
       column_.advance(gap_);
     }
-    if (compact) return command_;
-    if (button(controls_, reveal.name, column_.take(row_height_), reveal_look(reveal)))
-      command_ = reveal.command;
+    if (compact) return;
+    const ButtonLook look{
+        .icon = Icon::question, .label = reveal.label, .plain = true, .left = true};
+    if (button(controls_, reveal.name, column_.take(row_height_), look))
+      workspace_.command(reveal.command);
     column_.advance(gap_);
-    return command_;
   }
 
  private:
@@ -72,12 +73,12 @@ class ClosingControls {
     draw::text_in(surface, head, Type::strong, palette().text, page.setting);
     draw::text_in(surface, head, Type::strong, palette().sky, values[result.shown].label,
                   draw::Align::right);
-    if (result.chosen) command_ = values[result.shown].command;
+    if (result.chosen) workspace_.command(values[result.shown].command);
     if (!is_slider_focused(controls_)) return;
     if (ImGui::IsKeyPressed(ImGuiKey_LeftArrow) && position > 0)
-      command_ = values[position - 1].command;
+      workspace_.command(values[position - 1].command);
     if (ImGui::IsKeyPressed(ImGuiKey_RightArrow) && position + 1 < values.size())
-      command_ = values[position + 1].command;
+      workspace_.command(values[position + 1].command);
   }
 
   // A chosen value is filled too, but it stands under the setting's own heading.
@@ -107,7 +108,7 @@ class ClosingControls {
       for (std::size_t i = first; i < end; ++i) {
         const Rect rect{std::round(x), row.y, std::round(width_of(actions[i]) + spare), row.h};
         if (button(controls_, actions[i].name, rect, i == first ? wide : look_of(actions[i])))
-          command_ = actions[i].name == main_.name ? main_.command : actions[i].command;
+          workspace_.command(actions[i].name == main_.name ? main_.command : actions[i].command);
         if (!look_of(actions[i]).loud)
           draw::frame(ImGui::GetWindowDrawList(), rect, border, px(7), px(1.2f));
         x += rect.w + gap_;
@@ -116,11 +117,11 @@ class ClosingControls {
     }
   }
 
+  Workspace& workspace_;
   Controls& controls_;
   Column& column_;
   float row_height_, gap_;
   StageAction main_;
-  std::string command_;
 };
 
 }  // namespace
@@ -133,9 +134,9 @@ std::string first_closing_control(const ClosingStagePage& page) {
   return page.values.empty() ? page.reveal.name : page.values.front().name;
 }
 
-std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page, Column& column,
-                                  bool compact) {
-  return ClosingControls(controls, column).draw(page, compact);
+void draw_closing_controls(Workspace& workspace, const ClosingStagePage& page, Column& column,
+                           bool compact) {
+  ClosingControls(workspace, column).draw(page, compact);
 }
 
 }  // namespace netsplit::ui

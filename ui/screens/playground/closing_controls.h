@@ -8,10 +8,10 @@
 
 namespace netsplit::ui {
 
-// Returns the command that the reader gave, or nothing. In a compact window the column may scroll,
-// so the button for the answer is left to the transport row.
-std::string draw_closing_controls(Controls& controls, const ClosingStagePage& page, Column& column,
-                                  bool compact);
+// In a compact window the column may scroll, so the button for the answer is left to the transport
+// row.
+void draw_closing_controls(Workspace& workspace, const ClosingStagePage& page, Column& column,
+                           bool compact);
 
 // The name of the control at which the keyboard begins.
 std::string first_closing_control(const ClosingStagePage& page);

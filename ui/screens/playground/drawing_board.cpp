@@ -247,18 +247,13 @@ void draw_drawing_board(Workspace& workspace, DiagramEditor& diagram, const Rect
     begin_region("figure foot", at.foot, palette().panel);
     draw_figure_caption(workspace.controls, at.caption, board_caption(workspace));
     end_region();
-    (void)top_bar(workspace, at.head, {.title = std::string(t("Space-time diagram"))});
-    return;
+    return top_bar(workspace, at.head, {.title = std::string(t("Space-time diagram"))});
   }
   LessonPlaces at = lesson_places(workspace, window, window.h * 0.26f, false);
   at.text.h += at.buttons.h;
-  workspace.places = {};
-  workspace.places.form = at.compact ? Form::narrow : Form::wide;
-  workspace.places.canvas = at.stage;
   draw_board_diagram(workspace, diagram, at.stage);
   draw_board_panel(workspace, at);
-  if (const std::string command = draw_lesson_top_bar(workspace, at); !command.empty())
-    workspace.command(command, {});
+  draw_lesson_top_bar(workspace, at);
 }
 
 }  // namespace netsplit::ui

@@ -93,31 +93,30 @@ std::optional<StageAction> figure_move(const Workspace& workspace, const Playgro
   return std::nullopt;
 }
 
-std::string draw_playground_controls(Workspace& workspace, const PlaygroundState& state,
-                                     const FigurePlaces& at) {
+void draw_playground_controls(Workspace& workspace, const PlaygroundState& state,
+                              const FigurePlaces& at) {
   const std::optional<StageAction> move = figure_move(workspace, state);
   const bool has_remedy = remedy_of(workspace.scenario) != nullptr;
   const std::string remedy = has_remedy ? capitalized(remedy_name(workspace)) : "";
   const float remedy_width = switch_width() + px(14) + draw::text_width(Type::body, remedy);
-  std::string command;
   Rect row = at.controls;
   Rect remedy_place{row.x, row.bottom() + px(2), row.w, row.h};
   if (has_remedy && !at.is_narrow) {
     remedy_place = {row.right() - remedy_width, row.y, remedy_width, row.h};
     row.w -= remedy_width + px(12);
   }
-  if (figure_play_button(workspace, row, !move && !workspace.is_playing())) command = "toggle_play";
+  if (figure_play_button(workspace, row, !move && !workspace.is_playing()))
+    workspace.command("toggle_play");
   if (move) {
     workspace.controls.default_focus = move->name;  // the keyboard follows the main button
     ButtonLook look{.label = move->label, .loud = move->name != "status.again"};
     look.left = button_width(look) > row.w;  // the label then takes two lines
     if (!at.is_narrow) row.w = std::min(row.w, button_width(look) + px(12));
-    if (button(workspace.controls, move->name, row, look)) command = move->command;
+    if (button(workspace.controls, move->name, row, look)) workspace.command(move->command);
   }
   const bool is_on = is_remedy_on(workspace.scenario, workspace.session());
   if (has_remedy && switch_control(workspace.controls, "set.remedy", remedy_place, is_on, remedy))
-    command = is_on ? "remedy:off" : "remedy:on";
-  return command;
+    workspace.command("remedy", is_on ? "off" : "on");
 }
 
 }  // namespace
@@ -143,14 +142,12 @@ void draw_playground_figure(Workspace& workspace, const PlaygroundState& state,
       arrange_figure(workspace, window, 2, remedy_of(workspace.scenario) != nullptr ? 2 : 1);
   begin_region("figure foot", at.foot, palette().panel);
   draw_figure_caption(workspace.controls, at.caption, playground_caption(workspace, state));
-  const std::string command =
-      workspace.is_picture ? "" : draw_playground_controls(workspace, state, at);
+  if (!workspace.is_picture) draw_playground_controls(workspace, state, at);
   end_region();
   for (Input& input : stage.draw(workspace, staged_runs(workspace, state), at.stage))
     workspace.apply(std::move(input));
-  (void)top_bar(workspace, at.head,
-                {.title = std::string(translated(workspace.scenario, workspace.scenario.title))});
-  if (!command.empty()) workspace.command(command, {});
+  top_bar(workspace, at.head,
+          {.title = std::string(translated(workspace.scenario, workspace.scenario.title))});
 }
 
 }  // namespace netsplit::ui

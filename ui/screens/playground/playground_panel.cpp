@@ -97,14 +97,15 @@ float tallest_note(const Scenario& scenario, float width) {
                    height(translated(scenario, scenario.playground->conclusion))});
 }
 
-std::string draw_lesson_link(Workspace& workspace, Column& column) {
+void draw_lesson_link(Workspace& workspace, Column& column) {
   const Scenario* lesson = find_listed(workspace.scenario.playground->lesson);
-  if (lesson == nullptr || workspace.embedded) return {};
+  if (lesson == nullptr || workspace.embedded) return;
   const std::string label = t("Lesson: {}", {translated(*lesson, lesson->title)});
   const ButtonLook look{.icon = Icon::chevron_right, .label = label, .on = true, .left = true};
   const Rect row = column.take(button_height(look, column.width(), control_row_height(workspace)));
   column.skip(8);
-  return button(workspace.controls, "status.lesson", row, look) ? "learn:" + lesson->id : "";
+  if (button(workspace.controls, "status.lesson", row, look))
+    workspace.command("learn", lesson->id);
 }
 
 struct StatusButton {
@@ -144,7 +145,7 @@ std::vector<StatusButton> lay_out_buttons(const std::vector<StageAction>& action
 
 // On a large screen the card has a fixed height, so that the controls below it stay in place. A
 // suggestion then stays in its list as the main button.
-std::string draw_status(Workspace& workspace, const PanelText& text, Column& column, bool compact) {
+void draw_status(Workspace& workspace, const PanelText& text, Column& column, bool compact) {
   const Palette& p = palette();
   const PlaygroundStatus& status = text.status;
   const float height_min = compact ? 0 : px(146);
@@ -186,75 +187,66 @@ std::string draw_status(Workspace& workspace, const PanelText& text, Column& col
   workspace.controls.add_text(OutlineRole::text,
                               status.headline + ". " + status.sentence + " " + status.price);
   column.skip(8);
-  std::string command;
   for (const StatusButton& one : buttons) {
     const Rect rect{card.x + padding + one.rect.x,
                     card.bottom() - padding - buttons_height + one.rect.y, one.rect.w, one.rect.h};
-    if (button(workspace.controls, one.action->name, rect, one.look)) command = one.action->command;
+    if (button(workspace.controls, one.action->name, rect, one.look))
+      workspace.command(one.action->command);
   }
-  return command;
 }
 
-std::string draw_suggestions(Workspace& workspace, const PanelText& text, Column& column,
-                             bool compact) {
-  std::string command;
+void draw_suggestions(Workspace& workspace, const PanelText& text, Column& column, bool compact) {
   for (std::size_t i = 0; i < workspace.scenario.playground->suggestions.size(); ++i) {
     const std::string index = std::to_string(i);
     const bool is_main = text.main && text.main->name == "suggestion." + index;
     if (is_main && compact) continue;
     const Rect row = column.take(control_row_height(workspace));
     if (suggestion_button(workspace, workspace.controls, i, row, is_main))
-      command = is_main ? text.main->command : "suggestion:" + index;
+      workspace.command(is_main ? text.main->command : "suggestion:" + index);
     column.skip(5);
   }
-  return command;
 }
 
-std::string draw_board_link(Workspace& workspace, Column& column) {
-  if (workspace.session().setup().protocol != "clocks" || workspace.embedded) return {};
+void draw_board_link(Workspace& workspace, Column& column) {
+  if (workspace.session().setup().protocol != "clocks" || workspace.embedded) return;
   const Rect row = column.take(control_row_height(workspace));
   column.skip(5);
   const ButtonLook look{.icon = Icon::pencil, .label = t("Draw your own diagram"), .on = true};
-  return button(workspace.controls, "status.draw", row, look) ? "learn:play-diagram" : "";
+  if (button(workspace.controls, "status.draw", row, look)) workspace.command("learn:play-diagram");
 }
 
 // The controls already hold a remedy that consists of parameters.
-std::string draw_remedy_switch(Workspace& workspace, Column& column) {
+void draw_remedy_switch(Workspace& workspace, Column& column) {
   const Remedy* remedy = remedy_of(workspace.scenario);
-  if (remedy == nullptr || remedy->changes.empty()) return {};
+  if (remedy == nullptr || remedy->changes.empty()) return;
   const Rect row = column.take(control_row_height(workspace));
   const std::string label = capitalized(remedy_name(workspace));
-  if (!switch_control(workspace.controls, "set.remedy", row, remedy->is_applied, label)) return {};
-  return remedy->is_applied ? "remedy:off" : "remedy:on";
+  if (switch_control(workspace.controls, "set.remedy", row, remedy->is_applied, label))
+    workspace.command("remedy", remedy->is_applied ? "off" : "on");
 }
 
 }  // namespace
 
-std::string draw_playground_panel(Workspace& workspace, const PlaygroundState& state,
-                                  Column& column, bool compact) {
+void draw_playground_panel(Workspace& workspace, const PlaygroundState& state, Column& column,
+                           bool compact) {
   const Zoom zoom(compact ? 1 : 1.15f);
   const PanelText text = panel_text(workspace, state);
-  std::string command;
-  const auto take = [&](std::string wanted) {
-    if (!wanted.empty()) command = std::move(wanted);
-  };
   draw_goals(workspace, state.goals, column, compact);
   if (!compact)
     draw_note(workspace, text.note, column, tallest_note(workspace.scenario, column.width()));
-  take(draw_status(workspace, text, column, compact));
+  draw_status(workspace, text, column, compact);
   if (accepts_strokes(workspace)) draw_stroke_buttons(workspace, column);
   if (compact) draw_note(workspace, text.note, column, 0);
   if (compact && accepts_strokes(workspace))
     draw_note(workspace, t("Drag between the lines to send a message."), column, 0);
-  if (compact && text.is_finished) take(draw_lesson_link(workspace, column));
-  take(draw_suggestions(workspace, text, column, compact));
-  take(draw_board_link(workspace, column));
+  if (compact && text.is_finished) draw_lesson_link(workspace, column);
+  draw_suggestions(workspace, text, column, compact);
+  draw_board_link(workspace, column);
   knob_rows(workspace, column, key_knobs(workspace.scenario, workspace.session().protocol()));
-  take(draw_remedy_switch(workspace, column));
+  draw_remedy_switch(workspace, column);
   chaos_switch(workspace, column);
-  if (!compact && text.is_finished) take(draw_lesson_link(workspace, column));
+  if (!compact && text.is_finished) draw_lesson_link(workspace, column);
   carried_code_panel(workspace, column);
-  return command;
 }
 
 void write_next_move(JsonBuilder& out, const std::optional<StageAction>& move) {

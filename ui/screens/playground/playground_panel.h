@@ -8,9 +8,8 @@
 
 namespace netsplit::ui {
 
-// Returns the command that the user gave, or nothing.
-std::string draw_playground_panel(Workspace& workspace, const PlaygroundState& state,
-                                  Column& column, bool compact);
+void draw_playground_panel(Workspace& workspace, const PlaygroundState& state, Column& column,
+                           bool compact);
 void write_next_move(JsonBuilder& out, const std::optional<StageAction>& move);
 void write_playground(JsonBuilder& out, Workspace& workspace, const PlaygroundState& state);
 

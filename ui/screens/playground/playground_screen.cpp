@@ -7,7 +7,6 @@
 #include "core/library/challenge_map.h"
 #include "core/library/course.h"
 #include "core/library/library.h"
-#include "ui/panels/lesson_prompts.h"
 #include "ui/panels/panels.h"
 #include "ui/screens/lesson/lesson_mirror.h"
 #include "ui/screens/lesson/lesson_text.h"
@@ -18,6 +17,7 @@
 #include "ui/screens/playground/storyline_figure.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/command_actions.h"
 #include "ui/workspace/knobs.h"
 #include "ui/workspace/link_view.h"
 #include "ui/workspace/live.h"
@@ -35,23 +35,23 @@ NextAction action_after_exercise(const Workspace& workspace, const PlaygroundSta
 }
 
 // Enter leads into the exercise, so that a reader who keeps pressing it does not skip the stage.
-std::string exercise_keys(Scene& scene, Controls& controls, const ClosingStagePage& page,
-                          const NextAction& next) {
-  if (is_slider_focused(controls)) return {};
-  if (controls.focus.empty() && scene.overlay == Overlay::none) {
-    if (ImGui::IsKeyPressed(ImGuiKey_Space, false)) return "toggle_play";
+void exercise_keys(Workspace& workspace, const ClosingStagePage& page, const NextAction& next) {
+  Controls& controls = workspace.controls;
+  if (is_slider_focused(controls)) return;
+  if (controls.focus.empty() && workspace.overlay == Overlay::none) {
+    if (ImGui::IsKeyPressed(ImGuiKey_Space, false)) return workspace.command("toggle_play");
     if (ImGui::IsKeyPressed(ImGuiKey_Enter, false) && !next.loud)
       controls.focus_on(first_closing_control(page));
   }
-  return page_keys(scene, controls, next);
+  page_keys(workspace, next);
 }
 
-std::string draw_challenge_offer(const Scene& scene, Controls& controls, Column& column) {
-  const CourseStep* step = find_in_course(scene.scenario.id);
-  if (step == nullptr || scene.embedded) return {};
+void draw_challenge_offer(Workspace& workspace, Column& column) {
+  const CourseStep* step = find_in_course(workspace.scenario.id);
+  if (step == nullptr || workspace.embedded) return;
   const std::string_view challenge = challenge_after(step->scenario);
   const Scenario* listed = find_listed(challenge.empty() ? design_lesson_after(*step) : challenge);
-  if (listed == nullptr) return {};
+  if (listed == nullptr) return;
   const float least = px(44);
   const Zoom zoom(large_type);
   const std::string_view title = translated(*listed, listed->title);
@@ -59,10 +59,10 @@ std::string draw_challenge_offer(const Scene& scene, Controls& controls, Column&
       challenge.empty() ? t("Lesson: {}", {title}) : t("Challenge: {}", {title});
   const ButtonLook look{.icon = Icon::hand, .label = label, .on = true, .left = true};
   const Rect rect = column.take(button_height(look, column.width(), least));
-  const bool pressed = button(controls, "guide.challenge", rect, look);
+  if (button(workspace.controls, "guide.challenge", rect, look))
+    workspace.command("learn", listed->id);
   draw::frame(ImGui::GetWindowDrawList(), rect, palette().sky, px(7), px(1.6f));
   column.skip(12);
-  return pressed ? "learn:" + listed->id : std::string();
 }
 
 // A phone has no room for a card above the controls.
@@ -95,9 +95,8 @@ float tallest_confirmation(const Scenario& scenario, float width, bool compact) 
 // The answer or a confirmation replaces the instructions, so that the controls stay in sight. The
 // instructions and all confirmations take the same room, so that no control moves under the
 // pointer.
-std::string draw_exercise(Workspace& workspace, const PlaygroundState& state,
-                          ExerciseState& exercise, const ClosingStagePage& page, Column& column,
-                          bool compact) {
+void draw_exercise(Workspace& workspace, const PlaygroundState& state, ExerciseState& exercise,
+                   const ClosingStagePage& page, Column& column, bool compact) {
   const Scenario& scenario = workspace.scenario;
   const LessonStep& prompt = *step_told(workspace);
   const float top = column.y();
@@ -126,7 +125,7 @@ std::string draw_exercise(Workspace& workspace, const PlaygroundState& state,
     const Zoom zoom(1.15f);
     draw_goals(workspace, state.goals, column, compact);
   }
-  return draw_closing_controls(workspace.controls, page, column, compact);
+  draw_closing_controls(workspace, page, column, compact);
 }
 
 void write_exercise(JsonBuilder& out, const Workspace& workspace, const PlaygroundState& state,
@@ -155,11 +154,10 @@ void write_exercise(JsonBuilder& out, const Workspace& workspace, const Playgrou
 }
 
 Status restart_with_parameter(Workspace& workspace, std::string_view assignment) {
-  const std::string_view name = assignment.substr(0, assignment.find('='));
+  const auto [name, text] = actions::parts_of(assignment, '=');
   const ParameterInfo* info = find_setting(workspace.session().protocol(), name);
   if (info == nullptr) return Error{phrase("There is no parameter \"{}\".", {name.substr(0, 60)})};
-  const Result<std::int64_t> value =
-      parse_parameter(*info, assignment.substr(std::min(assignment.size(), name.size() + 1)));
+  const Result<std::int64_t> value = parse_parameter(*info, text);
   if (!value) return value.failure();
   Setup setup = workspace.timeline->setup();
   set_setting(setup, *info, value.value());
@@ -315,16 +313,15 @@ void PlaygroundScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   });
 }
 
-std::string PlaygroundScreen::draw_side(Workspace& workspace, const ClosingStagePage& page,
-                                        const Rect& rect, bool compact) {
+void PlaygroundScreen::draw_side(Workspace& workspace, const ClosingStagePage& page,
+                                 const Rect& rect, bool compact) {
   begin_region("lesson text", rect, palette().panel, Region::scrolls);
   if (std::exchange(scrolls_to_top_, false)) ImGui::SetScrollY(0);
   const float margin = px(compact ? 16 : 24);
   Column column(rect.x + margin, rect.y - ImGui::GetScrollY() + px(compact ? 10 : 20),
                 rect.w - 2 * margin);
-  std::string command;
   if (exercise_) {
-    command = draw_exercise(workspace, state_, *exercise_, page, column, compact);
+    draw_exercise(workspace, state_, *exercise_, page, column, compact);
     // A repair or a violation adds a row. The prompt then scrolls away instead of the buttons.
     const bool has_grown =
         !page.repairs.empty() || !page.violations.empty() || !page.missed.empty();
@@ -333,25 +330,22 @@ std::string PlaygroundScreen::draw_side(Workspace& workspace, const ClosingStage
       hidden = std::max(0.f, std::round(column.y() + ImGui::GetScrollY() - rect.bottom()));
     if (std::abs(std::exchange(hidden_controls_height_, hidden) - hidden) > 1)
       ImGui::SetScrollY(hidden);
-    const std::string offer = draw_challenge_offer(workspace, workspace.controls, column);
-    if (!offer.empty()) command = offer;
+    draw_challenge_offer(workspace, column);
   } else {
-    command = draw_playground_panel(workspace, state_, column, compact);
+    draw_playground_panel(workspace, state_, column, compact);
   }
   end_scrolling_region(column.y());
-  return command;
 }
 
-std::string PlaygroundScreen::draw_transport(Workspace& workspace, const ClosingStagePage& page,
-                                             const Rect& rect) const {
+void PlaygroundScreen::draw_transport(Workspace& workspace, const ClosingStagePage& page,
+                                      const Rect& rect) const {
   begin_region("playground transport", rect, palette().ground);
   const bool compact = workspace.places.form == Form::narrow;
   Rect place{rect.x + px(8), rect.y, 0, rect.h - px(workspace.touch || compact ? 0 : 8)};
-  std::string command;
   const auto add = [&](std::string_view name, const ButtonLook& look, std::string_view pressed) {
     const Zoom zoom(large_type);
     place.w = std::max(place.h, button_width(look));
-    if (button(workspace.controls, name, place, look)) command = pressed;
+    if (button(workspace.controls, name, place, look)) workspace.command(pressed);
     place.x += place.w + px(6);
   };
   const bool is_stopped =
@@ -397,14 +391,12 @@ std::string PlaygroundScreen::draw_transport(Workspace& workspace, const Closing
     const Time known_us =
         std::max({workspace.timeline->head().now_us(), workspace.timeline->cursor_us(), Time{1}});
     if (const auto to_us = draw_time_track(workspace, workspace.controls, rest, known_us, known_us))
-      command = "seek:" + std::to_string(std::clamp<Time>(*to_us, 0, known_us));
+      workspace.command("seek", std::to_string(std::clamp<Time>(*to_us, 0, known_us)));
   }
   end_region();
-  return command;
 }
 
-std::string PlaygroundScreen::draw_stage(Workspace& workspace, const ClosingStagePage& page,
-                                         Rect rect) {
+void PlaygroundScreen::draw_stage(Workspace& workspace, const ClosingStagePage& page, Rect rect) {
   LessonStage::Drawn drawn;
   if (exercise_) {
     const Offers offers = fault_offers(workspace, workspace.scenario.playground->exercise->tools);
@@ -415,7 +407,7 @@ std::string PlaygroundScreen::draw_stage(Workspace& workspace, const ClosingStag
              stage_.draw(workspace, staged_runs(workspace, state_), rect)};
   }
   for (Input& input : drawn.chosen) workspace.apply(std::move(input));
-  return draw_transport(workspace, page, drawn.time_line);
+  draw_transport(workspace, page, drawn.time_line);
 }
 
 void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
@@ -430,26 +422,17 @@ void PlaygroundScreen::draw(Workspace& workspace, const Rect& window) {
   if (exercise_ && exercise_->confirmed_us && state_.goals.open_goal(workspace) == nullptr)
     text_share = 0.29f;
   LessonPlaces at = lesson_places(workspace, window, window.h * text_share, false);
-  workspace.places = {};
-  workspace.places.form = at.compact ? Form::narrow : Form::wide;
-  workspace.places.canvas = at.stage;
-  std::string command;
-  const auto take = [&](std::string wanted) {
-    if (!wanted.empty()) command = std::move(wanted);
-  };
   if (!exercise_) at.text.h += at.buttons.h;
   const ClosingStagePage page =
       exercise_ ? closing_stage_page(workspace, state_, *exercise_) : ClosingStagePage{};
-  take(draw_side(workspace, page, at.text, at.compact));
+  draw_side(workspace, page, at.text, at.compact);
   if (exercise_) {
     const NextAction next = action_after_exercise(workspace, state_, *exercise_);
-    take(exercise_keys(workspace, workspace.controls, page, next));
-    take(draw_page_buttons(workspace.controls, at, !address_before_closing_stage(workspace).empty(),
-                           next));
+    exercise_keys(workspace, page, next);
+    draw_page_buttons(workspace, at, !address_before_closing_stage(workspace).empty(), next);
   }
-  take(draw_stage(workspace, page, at.stage));
-  take(draw_lesson_top_bar(workspace, at));
-  if (!command.empty()) workspace.command(command, {});
+  draw_stage(workspace, page, at.stage);
+  draw_lesson_top_bar(workspace, at);
 }
 
 }  // namespace netsplit::ui

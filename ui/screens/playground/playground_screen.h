@@ -39,11 +39,10 @@ class PlaygroundScreen : public Screen {
  private:
   std::optional<Status> storyline_command(Workspace& workspace, std::string_view name,
                                           std::string_view argument);
-  std::string draw_side(Workspace& workspace, const ClosingStagePage& page, const Rect& rect,
-                        bool compact);
-  std::string draw_stage(Workspace& workspace, const ClosingStagePage& page, Rect rect);
-  std::string draw_transport(Workspace& workspace, const ClosingStagePage& page,
-                             const Rect& rect) const;
+  void draw_side(Workspace& workspace, const ClosingStagePage& page, const Rect& rect,
+                 bool compact);
+  void draw_stage(Workspace& workspace, const ClosingStagePage& page, Rect rect);
+  void draw_transport(Workspace& workspace, const ClosingStagePage& page, const Rect& rect) const;
 
   PlaygroundState state_;
   PlaygroundStage stage_;

@@ -147,15 +147,13 @@ void draw_storyline_figure(Workspace& workspace, const PlaygroundState& state,
   workspace.controls.default_focus = bar.main.name;
   const StorylineChoice choice = draw_storyline_bar(workspace, at, bar);
   if (workspace.apply_all(stage.draw(workspace, runs, at.stage))) workspace.play(true);
-  std::string command =
-      top_bar(workspace, at.head,
-              {.title = std::string(translated(workspace.scenario, workspace.scenario.title))});
+  top_bar(workspace, at.head,
+          {.title = std::string(translated(workspace.scenario, workspace.scenario.title))});
   if (choice.moment) {
     workspace.after_drawing(
         [&workspace, &player, index = *choice.moment] { player.jump_to(workspace, index); });
   }
-  if (!choice.command.empty()) command = choice.command;
-  if (!command.empty()) workspace.command(command, {});
+  if (!choice.command.empty()) workspace.command(choice.command);
 }
 
 void write_storyline(JsonBuilder& out, Workspace& workspace, const PlaygroundState& state,
