@@ -116,7 +116,7 @@ struct Protocol {
   }
   static void views(const View<Protocol>& world, viz::Views& views) {
     add_views(world, views);
-    if (wants_cards(world, views)) add_cards(world, views);
+    if (wants_cards(world, views, "sides")) add_cards(world, views);
   }
   static bool linked(std::string_view a, std::string_view b) {
     return a == "Replica" || b == "Replica";

@@ -1,4 +1,4 @@
-// The playgrounds' cards, and the views of steps, of sets or of a log that the lab shows for them:
+// The playgrounds' cards, and the views of steps or of sets that the lab shows for them:
 // what they say, how a view fits its rectangle, and the marks and bars that the status rests on.
 #include <doctest/doctest.h>
 
@@ -94,20 +94,14 @@ struct PictureCase {
   const char* with_remedy;  // 4 s later; null if the playground's remedy is not about this
 };
 
-constexpr std::array<PictureCase, 13> picture_cases{{
+constexpr std::array<PictureCase, 7> picture_cases{{
     {"play-network", 0, "executed again (wrong)", "duplicate recognised (ok)"},
     {"play-network", 2, "retried before the response came", "recognised the duplicate"},
     {"play-idempotency", 0, "was charged again", "the same idempotency key"},
     {"play-idempotency", 1, "the lost request had no effect", nullptr},
     {"play-saga", 0, "ship parcel (wrong)\nundo: refund → cancel order", nullptr},
     {"play-saga", 1, "refund, 2 times (wrong)", "refund, only once (ok)"},
-    {"play-cp", 0, "Ada reaches 1 of 3 (warning): ada, s1\nBen reaches 2 of 3 (ok)", nullptr},
-    {"play-ap", 0, "because a partition kept Ben's write", "Ada cannot reach a quorum"},
-    {"play-ap", 1, "Ben cannot reach s2 and does not fail over", nullptr},
     {"play-quorums", 0, "read a stale value", "Ada needs 2, but reached 1"},
-    {"play-log", 0, "applied again (wrong)", "duplicate skipped (ok)"},
-    {"play-log", 1, "no consumer (warning)", nullptr},
-    {"play-log", 1, "Rebalance: c2", nullptr},
 }};
 
 constexpr std::array<PictureCase, 9> card_cases{{
@@ -118,7 +112,7 @@ constexpr std::array<PictureCase, 9> card_cases{{
     {"play-ap", 0, ": stale (wrong)", "No quorum: 1 of 3"},
     {"play-quorums", 0, ": stale (wrong)", nullptr},
     {"play-gossip", 0, "(wrong)\nn6 has v", nullptr},
-    {"play-log", 0, "#9; #9 (wrong)", nullptr},
+    {"play-log", 0, "#9; #9 (wrong)", "Reads p"},
     {"play-log", 1, "Reads p1, p2", nullptr},
 }};
 
@@ -140,8 +134,7 @@ void check_fits(const Played& played, const Rect& rect, float size_min) {
     CHECK(rect.grown(3).contains({box.x, box.y}));
     CHECK(rect.grown(3).contains({box.right(), box.bottom()}));
     CHECK(item.size >= size_min);
-    const bool is_log = played.views().all[0].kind == viz::Kind::log;  // … stands for old entries
-    if (!is_log) CHECK(item.text != "…");
+    CHECK(item.text != "…");
     CHECK(std::none_of(boxes.begin(), boxes.end(),
                        [&](const picture::Box& other) { return other.overlaps(box); }));
     boxes.push_back(box);
@@ -170,8 +163,8 @@ TEST_CASE("playground pictures: each shows its trouble, and the remedy on the sa
 }
 
 TEST_CASE("playground pictures: a notable case stays for twelve seconds, and then makes way") {
-  for (const PictureCase& one_case : {picture_cases[0], picture_cases[2], picture_cases[4],
-                                      picture_cases[5], picture_cases[10]}) {
+  for (const PictureCase& one_case :
+       {picture_cases[0], picture_cases[2], picture_cases[4], picture_cases[5]}) {
     INFO(std::string(one_case.id), ": ", std::string(one_case.trouble));
     Played played(one_case.id);
     played.press(one_case.suggestion);
@@ -239,13 +232,24 @@ TEST_CASE("playground pictures: the two runs of a replay show no numbers that wo
              cell_text(row.cells[0], 0).find_first_of("0123456789") != std::string::npos;
     });
   };
-  for (const char* id : {"play-ap", "play-quorums"}) {
+  Played played("play-quorums");
+  played.press(0);
+  REQUIRE(played.comes_to_show("read a stale value"));
+  played.seek(played.now_us() + seconds(4));
+  CHECK_FALSE((has_number(played) && has_number(played.remedied())));
+}
+
+TEST_CASE("playground pictures: the released name of a replaced picture shows the cards") {
+  for (const auto& [id, name] : {std::pair{"play-cp", "sides"},
+                                 {"play-ap", "sides"},
+                                 {"play-log", "cursors"},
+                                 {"play-gossip", "spread"}}) {
     INFO(std::string(id));
-    Played played(id);
-    played.press(0);
-    REQUIRE(played.comes_to_show("read a stale value"));
-    played.seek(played.now_us() + seconds(4));
-    CHECK_FALSE((has_number(played) && has_number(played.remedied())));
+    const auto timeline = open_timeline(*find_scenario(id)).value();
+    const std::vector<std::string> chosen{name};
+    const viz::Views views = timeline.session().views(&timeline.trace(), chosen);
+    CHECK_FALSE(views.cards.empty());
+    CHECK(views.all.empty());  // an unknown name would be reported in a view
   }
 }
 

@@ -3,12 +3,16 @@
 
 #include <vector>
 
-#include "core/protocols/anti_entropy/picture.h"
 #include "core/protocols/anti_entropy/views.h"
 #include "core/protocols/parts/cards.h"
 #include "core/protocols/parts/register_cards.h"
 
 namespace netsplit::anti_entropy {
+
+// As in Client::begin. Requires: there is a replica.
+inline NodeId replica_of(NodeId client, const std::vector<ReplicaValue>& replicas) {
+  return replicas[static_cast<std::size_t>(client.value) % replicas.size()].id;
+}
 
 inline void add_keys_card(const Started& one, const std::vector<Started>& replicas,
                           viz::Views& views) {
@@ -23,9 +27,12 @@ inline void add_keys_card(const Started& one, const std::vector<Started>& replic
 
 template <class P>
 void add_cards(const View<P>& world, viz::Views& views) {
-  const std::vector<ReplicaValue> replicas = first_key_values(world);
+  std::vector<ReplicaValue> replicas;
+  world.template for_each<Replica>([&](NodeId id, const Replica& replica) {
+    replicas.push_back({id, replica.disk.cells.empty() ? Cell{} : replica.disk.cells[0]});
+  });
   if (replicas.empty()) return;
-  if (!wants_picture(views, "sides")) mark_stale_reads(world, views);
+  mark_stale_reads(world, views);
   const std::vector<Started> started = started_replicas(world);
   if (world.params().keys == 1) {
     add_replica_cards(world, replicas, 0, views);

@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/protocols/anti_entropy/picture.h"
 #include "core/protocols/anti_entropy/properties.h"
 #include "core/protocols/anti_entropy/replica.h"
 #include "core/protocols/parts/register_views.h"
@@ -220,7 +219,6 @@ void add_operations(const View<P>& world, const std::vector<Started>& replicas, 
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
-  if (wants_picture(views, "sides")) add_sides_picture(world, views);
   if (!views.wants("replicas")) return;
   const Params& params = world.params();
   const std::vector<Started> replicas = started_replicas(world);

@@ -82,7 +82,6 @@ void add_cards(const View<P>& world, viz::Views& views) {
     if (std::any_of(views.bars.begin(), views.bars.end(), is_overdue))
       cell.status = viz::Status::bad;
     viz::CardWriter(views, id, 0).value(cell);
-    views.states.push_back({id, cell});
   });
 }
 

@@ -14,8 +14,7 @@ namespace netsplit::gossip {
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
-  const bool has_cards =
-      wants_cards(world, views) || wants_picture(views, "spread");  // a released name
+  const bool has_cards = wants_cards(world, views, "spread");
   if (has_cards) add_cards(world, views);
   if (!views.wants("plots")) return;
   const Way way = world.params().way;

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/partitioned_log/picture.h"
+#include "core/protocols/partitioned_log/marks.h"
 #include "core/protocols/parts/cards.h"
 
 namespace netsplit::partitioned_log {
@@ -56,12 +56,9 @@ inline void add_service_card(NodeId id, const Tracking& service, viz::Views& vie
 // `is_lost(event)` says whether a committed event will never be applied.
 template <class P, class IsLost>
 void add_cards(const View<P>& world, IsLost is_lost, viz::Views& views) {
-  if (!wants_picture(views, "cursors")) {  // that picture has the same marks and bars
-    PerEvent applied = count_effects(world);
-    mark_redeliveries(world, applied, views);
-    mark_lost_events(world, is_lost, views);
-    add_idle_bars(world, views);
-  }
+  mark_redeliveries(world, views);
+  mark_lost_events(world, is_lost, views);
+  add_idle_bars(world, views);
   world.template for_each<Producer>([&](NodeId id, const Producer& producer) {
     viz::CardWriter card(views, id, 1);
     if (producer.disk.outbox.empty()) return card.note(phrase("Nothing to send"));

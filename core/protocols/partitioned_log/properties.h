@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,8 +37,11 @@ const std::vector<Event>& effects(const View<P>& view) {
 using OrderedId = std::pair<NodeId, std::uint32_t>;
 inline OrderedId ordered(EventId id) { return {id.producer, id.number}; }
 
-inline std::map<OrderedId, std::int64_t> counts_by_id(const std::vector<Event>& events) {
-  std::map<OrderedId, std::int64_t> counts;
+// A number for each event.
+using PerEvent = std::map<OrderedId, std::int64_t>;
+
+inline PerEvent counts_by_id(std::span<const Event> events) {
+  PerEvent counts;
   for (const Event& event : events) ++counts[ordered(event.id)];
   return counts;
 }
@@ -75,7 +79,7 @@ Verdict once(const View<P>& view) {
   const auto has_repeat = [&](EffectIndex& index) { return index.follow(view).has_repeat; };
   if (!view.template suspects<EffectIndex>(has_repeat)) return holds();
   const std::vector<Event>& notes = effects(view);
-  const std::map<OrderedId, std::int64_t> counts = counts_by_id(notes);
+  const PerEvent counts = counts_by_id(notes);
   for (const Event& note : notes) {
     if (counts.at(ordered(note.id)) > 1)
       return violated(phrase("The event \"parcel {}: {}\" was applied twice.",
@@ -144,7 +148,7 @@ Verdict latest(const View<P>& view) {
 // Finally: every event that was published has taken effect.
 template <class P>
 Verdict all_applied(const View<P>& view) {
-  const std::map<OrderedId, std::int64_t> applied = counts_by_id(effects(view));
+  const PerEvent applied = counts_by_id(effects(view));
   for (std::int64_t i = view.history().first(); i < view.history().size(); ++i) {
     const OperationRecord& record = view.history()[i];
     const EventId id{record.client, record.number};

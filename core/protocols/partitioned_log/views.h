@@ -12,7 +12,6 @@
 #include "core/protocols/partitioned_log/cards.h"
 #include "core/protocols/partitioned_log/consumer.h"
 #include "core/protocols/partitioned_log/partition.h"
-#include "core/protocols/partitioned_log/picture.h"
 #include "core/protocols/partitioned_log/properties.h"
 #include "core/sim/data_views.h"
 
@@ -28,24 +27,23 @@ inline bool is_gone(const RunView& world, NodeId id) {
 // consumer or message has it.
 template <class P>
 auto lost_event_test(const View<P>& world) {
-  PerEvent alive;
   // Only the recent effects are looked at, so an older event cannot be called lost.
   const std::span<const Event> recent = viz::recent_items(effects(world));
   const Time judged_from_us =
       recent.size() < effects(world).size() ? recent[recent.size() / 2].stamp_us : INT64_MIN;
-  for (const Event& event : recent) ++alive[key_of(event)];
+  PerEvent alive = counts_by_id(recent);
   world.template for_each_message<Apply>(
-      [&](NodeId, NodeId, const Apply& m) { ++alive[key_of(m.event)]; });
+      [&](NodeId, NodeId, const Apply& m) { ++alive[ordered(m.event.id)]; });
   world.template for_each_message<Batch>([&](NodeId, NodeId, const Batch& m) {
-    for (const Event& event : m.events) ++alive[key_of(event)];
+    for (const Event& event : m.events) ++alive[ordered(event.id)];
   });
   world.template for_each<Consumer>([&](NodeId id, const Consumer& consumer) {
     if (is_gone(world, id)) return;
     for (const auto& [partition, work] : consumer.owned)
-      for (const Event& event : work.left) ++alive[key_of(event)];
+      for (const Event& event : work.left) ++alive[ordered(event.id)];
   });
   return [alive = std::move(alive), judged_from_us](const Event& event) {
-    return event.stamp_us >= judged_from_us && !alive.contains(key_of(event));
+    return event.stamp_us >= judged_from_us && !alive.contains(ordered(event.id));
   };
 }
 
@@ -94,16 +92,16 @@ void add_effects(const View<P>& world, viz::Views& views) {
     published_us[{history[i].client, history[i].number}] = history[i].invoked_us;
   viz::for_each_event<Apply>(
       world, views, EventKind::deliver,
-      [&](const netsplit::Event&, const Apply& m) { ++deliveries[key_of(m.event)]; });
+      [&](const netsplit::Event&, const Apply& m) { ++deliveries[ordered(m.event.id)]; });
   const auto precedes = [&](const Event& a, const Event& b) {
     if (a.id.producer == b.id.producer) return a.id.number < b.id.number;
-    return published_us[key_of(a)] < published_us[key_of(b)];
+    return published_us[ordered(a.id)] < published_us[ordered(b.id)];
   };
   const std::span<const Event> events = viz::recent_items(effects(world));
   bool shows_timestamps = by_timestamp;    // or they contradict the order of publication
   std::map<std::int64_t, Event> previous;  // by parcel
   for (const Event& event : events) {
-    ++applied[key_of(event)];
+    ++applied[ordered(event.id)];
     const Event before =
         std::exchange(previous.try_emplace(event.parcel, event).first->second, event);
     shows_timestamps |= precedes(before, event) && event.stamp_us < before.stamp_us;
@@ -116,13 +114,13 @@ void add_effects(const View<P>& world, viz::Views& views) {
     if (shows_timestamps) row.add(format_time_for_people(event.stamp_us));
     Event& before = current.try_emplace(event.parcel, event).first->second;
     const bool discarded = by_timestamp && event.stamp_us < before.stamp_us;
-    if (++seen[key_of(event)] > 1) {
+    if (++seen[ordered(event.id)] > 1) {
       row.add("applied again").status = viz::Status::bad;
     } else if (discarded) {
       row.add("discarded").status = precedes(before, event) ? viz::Status::bad : viz::Status::good;
     } else if (precedes(event, before)) {
       row.add("out of order").status = viz::Status::bad;
-    } else if (deliveries[key_of(event)] > applied[key_of(event)]) {
+    } else if (deliveries[ordered(event.id)] > applied[ordered(event.id)]) {
       row.add("duplicate ignored").status = viz::Status::good;
     } else {
       row.add("applied");
@@ -134,8 +132,7 @@ void add_effects(const View<P>& world, viz::Views& views) {
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
-  if (wants_picture(views, "cursors")) add_cursors_picture(world, lost_event_test(world), views);
-  if (wants_cards(world, views)) add_cards(world, lost_event_test(world), views);
+  if (wants_cards(world, views, "cursors")) add_cards(world, lost_event_test(world), views);
   if (!views.wants("log")) return;
   add_partitions(world, views);
   add_effects(world, views);

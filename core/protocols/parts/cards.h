@@ -16,9 +16,13 @@ inline constexpr std::ptrdiff_t card_entries_max = 5;
 
 // A small network always has cards, except while its plots are sampled. A larger one has them only
 // if its scenario asks, because its nodes are too small to show more than a card's status.
-inline bool wants_cards(const RunView& world, viz::Views& views) {
+// `former_name` is that of a released picture which the cards have replaced.
+inline bool wants_cards(const RunView& world, viz::Views& views,
+                        std::string_view former_name = {}) {
   constexpr std::int32_t small_network_nodes_max = 16;
-  return wants_picture(views, "cards") ||
+  const bool is_named = wants_picture(views, "cards");
+  const bool has_former_name = !former_name.empty() && wants_picture(views, former_name);
+  return is_named || has_former_name ||
          (views.trace != nullptr && world.node_count() <= small_network_nodes_max);
 }
 

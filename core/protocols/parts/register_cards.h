@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/protocols/parts/cards.h"
+#include "core/protocols/parts/link_view.h"
 #include "core/protocols/parts/register_pictures.h"
 
 namespace netsplit {

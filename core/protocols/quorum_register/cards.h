@@ -51,8 +51,7 @@ void add_cards(const View<P>& world, viz::Views& views) {
   const std::int64_t key =
       history.size() > history.first() ? history[history.size() - 1].operation.key : 0;
   const std::vector<ReplicaValue> replicas = preference_list(world, key);
-  if (!wants_picture(views, "sides") && !wants_picture(views, "quorums"))
-    mark_operations(world, views);
+  if (!wants_picture(views, "quorums")) mark_operations(world, views);
   const bool has_sets = wants_picture(views, "quorum_sets");
   std::vector<viz::CardWriter> cards = add_replica_cards(world, replicas, has_sets ? 1 : 0, views);
   if (has_sets) add_quorum_sets(world, replicas, views, cards);

@@ -1,5 +1,4 @@
-// The playgrounds' pictures: which clients reach a quorum, and whether the replicas of a read
-// overlap those of the write before it.
+// The picture of whether the replicas of a read overlap those of the write before it.
 #pragma once
 
 #include <algorithm>
@@ -115,37 +114,38 @@ std::vector<ReplicaValue> preference_list(const View<P>& world, std::int64_t key
   return replicas;
 }
 
-template <class P>
-void add_sides_picture(const View<P>& world, std::int64_t key, viz::Views& views) {
-  const std::vector<ReplicaValue> replicas = preference_list(world, key);
-  const std::int64_t needed = std::max(world.params().read_quorum, world.params().write_quorum);
-  const LinkView links(world);
-  viz::DataView& view = add_sides_view(views);
-  view.say(
-      views.text(phrase("A request needs {} of the {} replicas, and each client reaches enough.",
-                        {needed, replicas.size()})));
-  std::vector<NodeSet> sides;
-  world.template for_each<Client>([&](NodeId client, const Client&) {
-    NodeSet side{{}, viz::Status::plain, {client}};
-    std::int64_t reached = 0;
-    for (const ReplicaValue& replica : replicas) {
-      if (!links.connects(client, replica.id)) continue;
-      side.nodes.push_back(replica.id);
-      reached += world.condition(replica.id) == Condition::up ? 1 : 0;
-    }
-    const std::vector<Phrase> values{world.name(client), reached, replicas.size()};
-    side.label = views.text(phrase("{} reaches {} of {}", values));
-    if (reached < std::ssize(replicas)) side.status = viz::Status::good;
-    if (reached < needed) {
-      side.status = viz::Status::warning;
-      view.say(views.text(phrase("{} cannot reach a quorum of {}, so its requests time out "
-                                 "instead of reading a stale value.",
-                                 {world.name(client), needed})),
-               side.status);
-    }
-    sides.push_back(std::move(side));
-  });
-  add_sides(world, replicas, sides, views, view);
+struct NodeSet {
+  std::string label;
+  viz::Status status = viz::Status::plain;
+  std::vector<NodeId> nodes;
+
+  bool has(NodeId node) const { return std::find(nodes.begin(), nodes.end(), node) != nodes.end(); }
+};
+
+// Makes the sets the view's groups. The rows, each of which must have a node, are put in an order
+// in which the members of the first set are neighbours, and also those of the last set.
+inline void group_rows(const std::vector<NodeSet>& sets, viz::DataView& view) {
+  if (sets.empty()) return;
+  const NodeSet& first = sets.front();
+  const NodeSet& last = sets.back();
+  const bool overlap = std::any_of(first.nodes.begin(), first.nodes.end(),
+                                   [&](NodeId node) { return last.has(node); });
+  // The first row stays at the left, where the network usually has it too.
+  const bool flips =
+      !view.rows.empty() && !first.has(view.rows[0].node) && last.has(view.rows[0].node);
+  const auto place = [&](const viz::Row& row) {
+    if (first.has(row.node) != last.has(row.node)) return first.has(row.node) != flips ? 0 : 2;
+    return first.has(row.node) || !overlap ? 1 : 3;
+  };
+  std::stable_sort(view.rows.begin(), view.rows.end(),
+                   [&](const viz::Row& a, const viz::Row& b) { return place(a) < place(b); });
+  for (const NodeSet& set : sets) {
+    if (set.nodes.empty()) continue;
+    viz::Group group{set.label, {}, set.status};
+    for (std::size_t i = 0; i < view.rows.size(); ++i)
+      if (set.has(view.rows[i].node)) group.rows.push_back(i);
+    view.groups.push_back(std::move(group));
+  }
 }
 
 inline void explain_quorums(const Params& params, viz::Views& views, viz::DataView& view) {
@@ -269,17 +269,10 @@ void add_quorums(const View<P>& world, const OperationRecord& shown, viz::Status
 }
 
 template <class P>
-void add_pictures(const View<P>& world, std::int64_t key, viz::Views& views) {
-  const bool wants_sides = wants_picture(views, "sides");
-  const bool wants_quorums = wants_picture(views, "quorums");
-  if (!wants_sides && !wants_quorums) return;
+void add_quorums_picture(const View<P>& world, viz::Views& views) {
   const std::vector<NotableCase> cases = mark_operations(world, views);
-  if (wants_sides) add_sides_picture(world, key, views);
-  if (!wants_quorums) return;
   viz::DataView& view = views.add(viz::Kind::sets, views.text(phrase("Write set and read set")));
   explain_quorums(world.params(), views, view);
-  for (const ReplicaValue& replica : preference_list(world, key))
-    views.states.push_back({replica.id, value_text(replica.cell.value.value_or(nothing))});
   const auto shown = shown_subject(cases, world.now_us());
   if (!shown) return;
   const OperationRecord& record = world.history()[*shown];

@@ -106,7 +106,7 @@ void add_views(const View<P>& world, viz::Views& views) {
   const auto& history = world.history();
   const bool any = history.size() > history.first();
   const std::int64_t key = any ? history[history.size() - 1].operation.key : 0;
-  add_pictures(world, key, views);
+  if (wants_picture(views, "quorums")) add_quorums_picture(world, views);
   if (views.wants("replicas")) add_replicas(world, key, views);
   if (!views.wants("operations")) return;
   viz::DataView& table = views.table("Operations", {"client", "operation", "responses", "result"});
