@@ -293,9 +293,8 @@ inline void mark_slow_pages(const View<Protocol>& world, viz::Views& views) {
 }
 
 inline void add_cards(const View<Protocol>& world, viz::Views& views) {
-  NodeId first_client;
+  const NodeId first_client = world.first<Client>();
   world.for_each<Client>([&](NodeId id, const Client& client) {
-    if (first_client == nobody) first_client = id;
     viz::CardWriter card(views, id, 3);
     const OperationRecord* page = latest_operation(world, id, [&](const OperationRecord& one) {
       return one.number == client.operation.value;
@@ -329,13 +328,10 @@ inline void add_cards(const View<Protocol>& world, viz::Views& views) {
 inline void add_views(const View<Protocol>& world, viz::Views& views) {
   mark_slow_pages(world, views);
   if (wants_cards(world, views)) add_cards(world, views);
-  bool first = true;
-  std::int64_t loaded = 0;
-  world.for_each<Client>([&](NodeId id, const Client& client) {
-    if (first) add_page_table(world, id, client, views);
-    first = false;
-    loaded += std::ssize(client.have);
-  });
+  if (const NodeId first = world.first<Client>(); first != nobody)
+    add_page_table(world, first, *world.as<Client>(first), views);
+  const std::int64_t loaded =
+      world.sum<Client>([](const Client& client) { return std::ssize(client.have); });
   views.plot("Records loaded").series("records", loaded);
 }
 

@@ -257,11 +257,9 @@ struct Protocol {
 
 // How often the client's order was carried out, by whichever server.
 inline std::int64_t carried_out(const View<Protocol>& view, const Server::Order& order) {
-  std::int64_t times = 0;
-  view.for_each<Server>([&](NodeId, const Server& server) {
-    times += std::count(server.disk.orders.begin(), server.disk.orders.end(), order);
+  return view.sum<Server>([&](const Server& server) {
+    return std::count(server.disk.orders.begin(), server.disk.orders.end(), order);
   });
-  return times;
 }
 
 // Whether an order may be carried out twice. What a server has carried out only grows.
@@ -295,9 +293,7 @@ inline Verdict at_most_once(const View<Protocol>& view) {
 }
 
 inline std::int64_t sent_again(const View<Protocol>& view) {
-  std::int64_t sum = 0;
-  view.for_each<Client>([&](NodeId, const Client& client) { sum += client.disk.sent_again; });
-  return sum;
+  return view.sum<Client>([](const Client& client) { return client.disk.sent_again; });
 }
 
 // What the client knows of a call. `stuck`: nothing is in flight, and no retry will follow.

@@ -96,9 +96,7 @@ inline Verdict read_as_written(const View<Protocol>& view) {
 }
 
 inline std::int64_t misread(const View<Protocol>& view) {
-  std::int64_t sum = 0;
-  view.for_each<Service>([&](NodeId, const Service& service) { sum += service.disk.misread; });
-  return sum;
+  return view.sum<Service>([](const Service& service) { return service.disk.misread; });
 }
 
 }  // namespace netsplit::rolling_upgrade

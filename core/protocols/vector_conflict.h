@@ -208,10 +208,7 @@ struct Protocol {
 };
 
 inline std::int64_t conflicts(const View<Protocol>& view) {
-  std::int64_t count = 0;
-  view.for_each<Region>(
-      [&](NodeId, const Region& region) { count += region.disk.conflicts.value; });
-  return count;
+  return view.sum<Region>([](const Region& region) { return region.disk.conflicts.value; });
 }
 
 inline Verdict no_lost_write(const View<Protocol>& view) {

@@ -58,6 +58,25 @@ class View : public RunView {
     for (const NodeId id : in_order) look_at(id);
   }
 
+  // The first node of the role, or nobody.
+  template <class Role>
+  NodeId first() const {
+    NodeId found;
+    for_each<Role>([&](NodeId id, const Role&) { found = found == nobody ? id : found; });
+    return found;
+  }
+  // The sum of part(const Role&) over the nodes of the role.
+  template <class Role, class Part>
+  std::int64_t sum(Part part) const {
+    std::int64_t total = 0;
+    for_each<Role>([&](NodeId, const Role& role) { total += part(role); });
+    return total;
+  }
+  template <class Role>
+  std::int64_t count() const {
+    return sum<Role>([](const Role&) { return 1; });
+  }
+
   // What a property has noted when it was last asked, where it now looks at changes only; new notes
   // where it looks at everything. They are no part of the run: a copy of it has none.
   template <class Notes>

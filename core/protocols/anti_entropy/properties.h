@@ -82,10 +82,7 @@ Verdict no_lost_write(const View<P>& view) {
 // The sum of a counter over the replicas.
 template <class P, Hidden<std::int64_t> Replica::Disk::*counter>
 std::int64_t total(const View<P>& view) {
-  std::int64_t sum = 0;
-  view.template for_each<Replica>(
-      [&](NodeId, const Replica& one) { sum += (one.disk.*counter).value; });
-  return sum;
+  return view.template sum<Replica>([](const Replica& one) { return (one.disk.*counter).value; });
 }
 
 template <class P>

@@ -36,7 +36,7 @@ void add_latest_event(const View<P>& world, NodeId id, const Stamp& stamp, Stamp
   const std::string wall_text =
       is_exact ? short_time(stamp.wall_us) : time_in_tenths(stamp.wall_us);
   const Phrase time = kind == StampKind::wall     ? wall_text
-                      : kind == StampKind::vector ? vector_text(stamp.vector)
+                      : kind == StampKind::vector ? text_of(stamp.vector)
                       : kind == StampKind::hybrid ? hybrid_text(stamp.hybrid)
                                                   : std::to_string(stamp.lamport);
   if (trace[latest->event].kind != EventKind::deliver) {

@@ -16,12 +16,6 @@ namespace netsplit::clocks {
 
 enum class StampKind : std::uint8_t { vector, lamport, hybrid, wall };
 
-inline std::string vector_text(const Vector& counts) {
-  std::string text;
-  for (const std::int64_t count : counts) text += (text.empty() ? "" : " ") + std::to_string(count);
-  return "[" + text + "]";
-}
-
 // Seconds and milliseconds: "7.398".
 inline std::string short_time(Time wall_us) {
   const std::string time = format_wall_clock(wall_us);
@@ -47,8 +41,7 @@ inline bool is_out_of_order(const Stamp& sent, const Stamp& received, StampKind 
   if (kind == StampKind::lamport) return received.lamport <= sent.lamport;
   if (kind == StampKind::hybrid) return !earlier(sent.hybrid, received.hybrid);
   if (kind == StampKind::wall) return received.wall_us < sent.wall_us;
-  return !std::equal(sent.vector.begin(), sent.vector.end(), received.vector.begin(),
-                     [](std::int64_t a, std::int64_t b) { return a <= b; });
+  return !at_most(sent.vector, received.vector);
 }
 
 // "10:00:22.8"

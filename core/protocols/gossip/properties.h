@@ -75,18 +75,14 @@ Verdict in_few_rounds(const View<P>& view) {
 template <class P>
 std::int64_t informed(const View<P>& view) {
   const Known wanted = newest(view);
-  std::int64_t count = 0;
-  if (wanted.source == nobody) return count;
-  view.template for_each<Peer>(
-      [&](NodeId, const Peer& peer) { count += wanted.is_newer_than(peer.disk.known) ? 0 : 1; });
-  return count;
+  if (wanted.source == nobody) return 0;
+  return view.template sum<Peer>(
+      [&](const Peer& peer) { return wanted.is_newer_than(peer.disk.known) ? 0 : 1; });
 }
 
 template <class P>
 std::int64_t useless_contacts(const View<P>& view) {
-  std::int64_t count = 0;
-  view.template for_each<Peer>([&](NodeId, const Peer& peer) { count += peer.disk.useless.value; });
-  return count;
+  return view.template sum<Peer>([](const Peer& peer) { return peer.disk.useless.value; });
 }
 
 }  // namespace netsplit::gossip

@@ -72,26 +72,10 @@ Verdict agreement(const View<P>& view) {
 
 // What the groups have agreed on of a transfer, for good: `node` leads the group. Null when nothing
 // is known of the kind.
-inline const EstablishedFact* agreed(const Facts::List& list, Transfer transfer) {
-  std::int64_t low = 0, high = list.size();  // sorted by transfer
-  while (low < high) {
-    const std::int64_t middle = low + (high - low) / 2;
-    if (list[middle].key < transfer)
-      low = middle + 1;
-    else
-      high = middle;
-  }
-  return low < list.size() && list[low].key == transfer ? &list[low] : nullptr;
-}
-
-// The number before each client's first.
-template <class P>
-std::map<NodeId, Transfer> numbers_of_clients(const View<P>& view) {
-  std::map<NodeId, Transfer> before_first;
-  view.template for_each<Client>([&](NodeId id, const Client&) {
-    before_first.emplace(id, static_cast<Transfer>(before_first.size()) * own_numbers);
-  });
-  return before_first;
+inline const EstablishedFact* agreed(const Facts& facts, std::string_view name, Transfer transfer) {
+  const Facts::List& list = facts.of(name);
+  const std::int64_t at = facts.before(name, transfer);
+  return at < list.size() && list[at].key == transfer ? &list[at] : nullptr;
 }
 
 // Whether a group or an answer may tell another outcome of a transfer than was known.
@@ -103,7 +87,7 @@ bool outcomes_differ(const View<P>& view) {
     bool differ = false;
   };
   return view.template suspects<Known>([&](Known& known) {
-    if (known.before_first.empty()) known.before_first = numbers_of_clients(view);
+    if (known.before_first.empty()) known.before_first = numbers_of_clients<Client>(view);
     const auto add = [&](Transfer transfer, bool done) {
       known.differ |= known.done.try_emplace(transfer, done).first->second != done;
     };
@@ -122,10 +106,9 @@ bool outcomes_differ(const View<P>& view) {
 template <class P>
 Verdict atomicity(const View<P>& view) {
   if (!outcomes_differ(view)) return holds();
-  const Facts::List& done = view.facts().of("done");
   const Facts::List& refused = view.facts().of("refused");
   for (std::int64_t i = 0; i < refused.size(); ++i) {
-    const EstablishedFact* one = agreed(done, refused[i].key);
+    const EstablishedFact* one = agreed(view.facts(), "done", refused[i].key);
     if (one == nullptr) continue;
     return violated(
         phrase("The group of {} applied {}'s transfer {}, but the group of {} rejected it.",
@@ -133,13 +116,13 @@ Verdict atomicity(const View<P>& view) {
                 operation_of(one->key), view.name(refused[i].node)}),
         {one->node, refused[i].node});
   }
-  std::map<NodeId, Transfer> before_first = numbers_of_clients(view);
+  std::map<NodeId, Transfer> before_first = numbers_of_clients<Client>(view);
   for (std::int64_t i = view.history().first(); i < view.history().size(); ++i) {
     const OperationRecord& told = view.history()[i];
     if (told.outcome != Outcome::ok && told.outcome != Outcome::failed) continue;
     const bool ok = told.outcome == Outcome::ok;
     const EstablishedFact* against =
-        agreed(ok ? refused : done, before_first[told.client] + told.number);
+        agreed(view.facts(), ok ? "refused" : "done", before_first[told.client] + told.number);
     if (against == nullptr) continue;
     return violated(
         ok ? phrase("{}'s transfer was acknowledged, but the group of {} rejected it.",

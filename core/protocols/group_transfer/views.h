@@ -58,7 +58,7 @@ void add_leader_cards(const View<P>& world, const Group& from, const Group& to, 
   viz::CardWriter credits(views, to.id, listed_transfers_max);
   debits.value(viz::number(agreed_balance(world.facts(), from)));
   credits.value(viz::number(agreed_balance(world.facts(), to)));
-  std::map<NodeId, Transfer> base = numbers_of_clients(world);
+  std::map<NodeId, Transfer> base = numbers_of_clients<Client>(world);
   const auto& history = world.history();
   for (auto i = std::max(history.first(), history.size() - listed_transfers_max);
        i < history.size(); ++i) {

@@ -27,13 +27,6 @@ std::int64_t ordered_total(const View<P>& world) {
 }
 
 template <class P>
-std::int32_t client_count(const View<P>& world) {
-  std::int32_t count = 0;
-  world.template for_each<Client>([&](NodeId, const Client&) { ++count; });
-  return count;
-}
-
-template <class P>
 bool is_charged(const View<P>& world, NodeId client, std::int64_t order) {
   bool found = false;
   world.template for_each<PaymentProvider>([&](NodeId, const PaymentProvider& bank) {
@@ -65,9 +58,9 @@ void add_client_card(const View<P>& world, NodeId id, const Client& client, viz:
   }
   if (client.attempt > 1) card.item(phrase("Timeout, retry {}", {client.attempt - 1}));
   if (client.told == Client::Told::ok) {  // receipts tell the orders of several clients apart
-    card.item(
-        client_count(world) > 1 ? phrase("Has receipt {}", {client.receipt}) : phrase("Confirmed"),
-        viz::Status::good);
+    card.item(world.template count<Client>() > 1 ? phrase("Has receipt {}", {client.receipt})
+                                                 : phrase("Confirmed"),
+              viz::Status::good);
   }
   if (client.told == Client::Told::ok && !is_charged(world, id, client.disk.orders))
     card.item(phrase("Never charged"), viz::Status::bad);
@@ -91,7 +84,9 @@ template <class P>
 void add_bank_card(const View<P>& world, NodeId id, const PaymentProvider& bank,
                    viz::Views& views) {
   const Params& params = world.params();
-  const std::int32_t charges_shown = std::min(client_count(world) + 1, 5);  // one may be repeated
+  const std::int64_t clients = world.template count<Client>();
+  const auto charges_shown =
+      static_cast<std::int32_t>(std::min<std::int64_t>(clients + 1, 5));  // one may be repeated
   viz::CardWriter card(views, id, charges_shown);
   const viz::Cell taken = dollars(bank.disk.taken);
   card.value(bank.disk.taken > ordered_total(world) ? viz::bad(taken) : taken);

@@ -49,10 +49,7 @@ class ChargeCounts {
 
 template <class P>
 std::int64_t requests(const View<P>& view) {
-  std::int64_t sum = 0;
-  view.template for_each<Client>(
-      [&](NodeId, const Client& client) { sum += client.disk.requests; });
-  return sum;
+  return view.template sum<Client>([](const Client& client) { return client.disk.requests; });
 }
 
 template <class P>

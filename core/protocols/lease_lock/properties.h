@@ -13,18 +13,13 @@ namespace netsplit::lease_lock {
 
 template <class P>
 std::int64_t leases(const View<P>& view) {
-  std::int64_t count = 0;
-  view.template for_each<LockService>(
-      [&](NodeId, const LockService& service) { count += service.disk.next.value - 1; });
-  return count;
+  return view.template sum<LockService>(
+      [](const LockService& service) { return service.disk.next.value - 1; });
 }
 
 template <class P>
 std::int64_t writes(const View<P>& view) {
-  std::int64_t count = 0;
-  view.template for_each<Storage>(
-      [&](NodeId, const Storage& storage) { count += storage.disk.version; });
-  return count;
+  return view.template sum<Storage>([](const Storage& storage) { return storage.disk.version; });
 }
 
 // Always: what storage holds was written with the highest token it has ever taken.

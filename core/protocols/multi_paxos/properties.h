@@ -59,8 +59,7 @@ Verdict agreement(const View<P>& view) {
     std::map<LogIndex, Command> chosen;
   };
   Known& known = view.template notes<Known>();
-  if (known.servers == 0)
-    view.template for_each<Server>([&](NodeId, const Server&) { ++known.servers; });
+  if (known.servers == 0) known.servers = view.template count<Server>();
   LogIndex from, to;  // the instances with new votes; who proposes votes too
   view.for_each_new_fact("accepted", [&](const Fact& vote) {
     const LogIndex voted = instance_of(vote.key);

@@ -11,14 +11,6 @@
 namespace netsplit::name_service {
 
 template <class P>
-bool is_stale_address(const View<P>& world, NodeId address) {
-  const Instance* server = world.template as<Instance>(address);
-  const Condition condition = world.condition(address);
-  return condition == Condition::down || condition == Condition::absent ||
-         (server != nullptr && server->disk.state == Instance::State::retired);
-}
-
-template <class P>
 void add_client_card(const View<P>& world, NodeId id, const Client& client, viz::Views& views) {
   viz::CardWriter card(views, id, 3);
   std::vector<Phrase> cached;

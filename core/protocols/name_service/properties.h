@@ -70,15 +70,19 @@ Verdict few_errors(const View<P>& view) {
 }
 
 template <class P>
+bool is_stale_address(const View<P>& view, NodeId address) {
+  const Instance* server = view.template as<Instance>(address);
+  const Condition condition = view.condition(address);
+  return condition == Condition::down || condition == Condition::absent ||
+         (server != nullptr && server->disk.state == Instance::State::retired);
+}
+
+template <class P>
 Verdict nobody_stale(const View<P>& view) {
   Verdict verdict = holds();
   view.template for_each<Client>([&](NodeId id, const Client& client) {
     for (const NodeId address : client.cache) {
-      const Instance* instance = view.template as<Instance>(address);
-      const bool gone = view.condition(address) == Condition::down ||
-                        view.condition(address) == Condition::absent ||
-                        (instance != nullptr && instance->disk.state == Instance::State::retired);
-      if (gone && verdict.holds)
+      if (is_stale_address(view, address) && verdict.holds)
         verdict = violated(phrase("{} still caches the address of {}, which is retired or down.",
                                   {view.name(id), view.name(address)}),
                            {id, address});

@@ -163,9 +163,7 @@ Verdict all_applied(const View<P>& view) {
 
 template <class P>
 std::int64_t repeats(const View<P>& view) {
-  std::int64_t sum = 0;
-  view.template for_each<Tracking>([&](NodeId, const Tracking& one) { sum += one.disk.repeats; });
-  return sum;
+  return view.template sum<Tracking>([](const Tracking& one) { return one.disk.repeats; });
 }
 
 template <class P>

@@ -31,9 +31,7 @@ std::vector<Progress> progress_of_all(const View<P>& world) {
   constexpr std::int64_t recent_transactions_max = 32;
   std::vector<const Shard*> shards;
   world.template for_each<Shard>([&](NodeId, const Shard& shard) { shards.push_back(&shard); });
-  std::map<NodeId, Transaction> base;
-  world.template for_each<Client>(
-      [&](NodeId id, const Client&) { base.emplace(id, std::ssize(base) * own_numbers); });
+  std::map<NodeId, Transaction> base = numbers_of_clients<Client>(world);
   std::vector<Progress> all;
   const auto& history = world.history();
   for (std::int64_t i = history.first(); i < history.size(); ++i) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,15 @@ inline std::uint32_t operation_of(std::int64_t number) {
   return static_cast<std::uint32_t>(number % own_numbers);
 }
 
+// The number before each client's first.
+template <class Own, class View>
+std::map<NodeId, std::int64_t> numbers_of_clients(const View& view) {
+  std::map<NodeId, std::int64_t> before_first;
+  view.template for_each<Own>([&](NodeId id, const Own&) {
+    before_first.emplace(id, std::ssize(before_first) * own_numbers);
+  });
+  return before_first;
+}
 // The name of the client that the number belongs to, for a witness.
 template <class Own, class View>
 std::string client_name_of(const View& view, std::int64_t number) {

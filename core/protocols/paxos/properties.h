@@ -24,8 +24,7 @@ struct Decision {
 template <class P>
 std::vector<Decision> decisions(const View<P>& view) {
   std::vector<Decision> all;
-  std::int64_t acceptors = 0;
-  view.template for_each<Acceptor>([&](NodeId, const Acceptor&) { ++acceptors; });
+  const std::int64_t acceptors = view.template count<Acceptor>();
   const Facts::List& accepted = view.facts().of("accepted");  // by ballot, value and acceptor
   std::int64_t votes = 0;
   for (std::int64_t i = 0; i < accepted.size(); ++i) {
@@ -52,8 +51,7 @@ bool decides_anew(const View<P>& view) {
     std::optional<std::int64_t> value;
   };
   return view.template suspects<Known>([&](Known& known) {
-    if (known.acceptors == 0)
-      view.template for_each<Acceptor>([&](NodeId, const Acceptor&) { ++known.acceptors; });
+    if (known.acceptors == 0) known.acceptors = view.template count<Acceptor>();
     bool found = false;
     const auto decided = [&](std::int64_t value) {
       found |= std::exchange(known.value, value) != value;

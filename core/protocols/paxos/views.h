@@ -122,8 +122,7 @@ template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
   views.saved_only_if(world.params().save, "acceptor");
   views.saved_only_if(world.params().save_ballot, "proposer");
-  std::int64_t acceptors = 0;
-  world.template for_each<Acceptor>([&](NodeId, const Acceptor&) { ++acceptors; });
+  const std::int64_t acceptors = world.template count<Acceptor>();
   viz::DataView& table = views.table("Ballots", {"proposer", "ballot", "value", "result"});
   add_ballots(summarize_ballots(world, views, acceptors), acceptors, table);
   if (!wants_cards(world, views)) return;

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/protocols/parts/register_pictures.h"
 #include "core/protocols/raft/log_view.h"
 #include "core/protocols/raft/server.h"
 #include "core/sim/data_views.h"
@@ -147,32 +148,16 @@ void add_applied(const View<P>& world, const std::vector<Listed>& servers, viz::
   });
 }
 
-// The acknowledged write that a read must have seen but did not, if there is one.
-inline const OperationRecord* missed_write(const RunView& world, const OperationRecord& read) {
-  const auto& history = world.history();
-  const OperationRecord* latest = nullptr;
-  Time possible_until_us = -1;  // the end of the last write of the value that was read
-  for (std::int64_t i = history.first(); i < history.size(); ++i) {
-    const OperationRecord& write = history[i];
-    if (write.operation.name != "write" || write.invoked_us > read.completed_us) continue;
-    const bool done = write.outcome == Outcome::ok;
-    if (write.operation.argument == read.result) {
-      possible_until_us = std::max(possible_until_us, done ? write.completed_us : never_us);
-    } else if (done && write.completed_us < read.invoked_us) {
-      latest = &write;
-    }
-  }
-  return latest != nullptr && possible_until_us < latest->invoked_us ? latest : nullptr;
-}
-
-inline void add_requests(const RunView& world, const std::vector<Listed>& servers, Time limit_us,
-                         std::int64_t rows, viz::Views& views) {
+template <class P>
+void add_requests(const View<P>& world, const std::vector<Listed>& servers, Time limit_us,
+                  std::int64_t rows, viz::Views& views) {
   viz::DataView& table = views.table("Latest requests");
   for (const Listed& one : servers) {
     if (one.server->office.value.readers.empty()) continue;
     table.say(world.name(one.id) + " delays the read until a majority confirms its leadership.",
               viz::Status::good);
   }
+  const KnownWrites writes(world);
   const auto& history = world.history();
   for (auto i = std::max(history.first(), history.size() - rows); i < history.size(); ++i) {
     const OperationRecord& request = history[i];
@@ -186,7 +171,9 @@ inline void add_requests(const RunView& world, const std::vector<Listed>& server
       row.add("OK");
     } else {
       row.add(request.result == nothing ? "nothing" : "→ " + std::to_string(request.result));
-      if (const OperationRecord* missed = missed_write(world, request)) {
+      if (writes.miss(request)) {
+        const OperationRecord* missed =
+            write_before(world, request.operation.key, request.invoked_us);
         row.status = viz::Status::bad;
         table.say("Stale read: write " + std::to_string(missed->operation.argument) +
                       " was already acknowledged.",

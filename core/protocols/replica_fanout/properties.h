@@ -18,12 +18,8 @@ inline constexpr std::int64_t cost_limit_nanocents = 25'000'000;
 
 template <class P>
 Time cpu_time(const View<P>& view) {
-  Time sum_us = 0;
-  view.template for_each<Origin>(
-      [&](NodeId, const Origin& origin) { sum_us += origin.disk.cpu_us; });
-  view.template for_each<Replica>(
-      [&](NodeId, const Replica& replica) { sum_us += replica.disk.cpu_us; });
-  return sum_us;
+  const auto cpu_us = [](const auto& node) { return node.disk.cpu_us; };
+  return view.template sum<Origin>(cpu_us) + view.template sum<Replica>(cpu_us);
 }
 
 template <class P>

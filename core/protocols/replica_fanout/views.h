@@ -23,8 +23,7 @@ template <class P>
 void add_bill(const View<P>& world, viz::Views& views) {
   viz::DataView& table = views.table("The bill", {"", "copies of an update", "per hour"});
   if (world.counters().sent == 0) return;
-  std::int64_t replicas = 0;
-  world.template for_each<Replica>([&](NodeId, const Replica&) { ++replicas; });
+  const std::int64_t replicas = world.template count<Replica>();
   const Params& p = world.params();
   std::int64_t crossing = 0;
   for (std::int64_t i = 1; i < p.zones; ++i) {

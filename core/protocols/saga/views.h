@@ -25,9 +25,7 @@ struct SagaSummary {
 // The latest sagas, in the order in which clients began them.
 template <class P>
 std::vector<SagaSummary> latest_sagas(const View<P>& world) {
-  std::map<NodeId, SagaId> base;
-  world.template for_each<Client>(
-      [&](NodeId id, const Client&) { base.emplace(id, std::ssize(base) * own_numbers); });
+  std::map<NodeId, SagaId> base = numbers_of_clients<Client>(world);
   std::vector<SagaSummary> all;
   const auto& history = world.history();
   for (auto i = history.size() - 1; i >= history.first() && all.size() < listed_sagas_max; --i) {

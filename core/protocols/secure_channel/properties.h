@@ -65,11 +65,8 @@ Verdict every_transfer(const View<P>& view, Wrong wrong, bool only_repeated = fa
 
 template <class P>
 std::int64_t secrets_learned(const View<P>& view) {
-  std::int64_t count = 0;
-  view.template for_each<Attacker>([&](NodeId, const Attacker& attacker) {
-    count += static_cast<std::int64_t>(attacker.disk.learned.size());
-  });
-  return count;
+  return view.template sum<Attacker>(
+      [](const Attacker& attacker) { return std::ssize(attacker.disk.learned); });
 }
 
 template <class P>

@@ -78,10 +78,7 @@ inline viz::Cell defence(const std::string& name, bool on) {
 
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
-  NodeId bank;  // only the first receives transfers
-  world.template for_each<Bank>([&](NodeId id, const Bank&) {
-    if (bank == nobody) bank = id;
-  });
+  const NodeId bank = world.template first<Bank>();  // only the first receives transfers
   if (views.wants("transfers") && bank != nobody) add_transfers(world, bank, views);
   const Params& p = world.params();
   if (!views.wants("defences")) return;

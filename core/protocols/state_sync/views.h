@@ -30,16 +30,11 @@ void mark_stale_updates(const View<P>& world, viz::Views& views) {
 template <class P>
 void add_views(const View<P>& world, viz::Views& views) {
   mark_stale_updates(world, views);
-  const Source* source = nullptr;
-  world.template for_each<Source>([&](NodeId, const Source& one) {
-    if (source == nullptr) source = &one;
-  });
-  const Copy* copy = nullptr;
-  world.template for_each<Copy>([&](NodeId, const Copy& one) {
-    if (copy == nullptr) copy = &one;
-  });
-  if (source == nullptr || copy == nullptr) return;
-  const std::int64_t behind = source->behind(copy->disk.through);
+  const NodeId source = world.template first<Source>();
+  const NodeId copy = world.template first<Copy>();
+  if (source == nobody || copy == nobody) return;
+  const std::int64_t through = world.template as<Copy>(copy)->disk.through;
+  const std::int64_t behind = world.template as<Source>(source)->behind(through);
   viz::DataView& plot = views.plot("Staleness of the replica", MeterUnit::time_us);
   plot.axis_reach = 3 * rounds_behind_limit * world.params().period_us;  // one scale for all runs
   plot.series("staleness", behind * world.params().period_us);

@@ -37,8 +37,7 @@ bool add_latest_abort(const View<P>& world, NodeId id, const viz::Views& views,
 
 template <class P>
 void add_cards(const View<P>& world, viz::Views& views) {
-  std::int64_t shards = 0;
-  world.template for_each<Shard>([&](NodeId, const Shard&) { ++shards; });
+  const std::int64_t shards = world.template count<Shard>();
   atomic_commit::add_shard_and_client_cards<Client, Shard, No>(world, views);
   world.template for_each<Coordinator>([&](NodeId id, const Coordinator& coordinator) {
     viz::CardWriter card(views, id, 2);
