@@ -40,7 +40,7 @@ void link_sample(ImDrawList* list, const LegendRow& row, ImVec2 c) {
       return symbols::message(list, c, row.which, px(6), symbols::message_color(row.which));
     case Sign::carried_token:
       draw::line(list, c - half, c + half, palette().link, px(1.8f));
-      return symbols::token(list, c, "7", true);
+      return symbols::token(list, c, "7");
     case Sign::carried_vector:
     case Sign::carried_timestamp: {
       const viz::Cell clock =
@@ -56,7 +56,7 @@ void link_sample(ImDrawList* list, const LegendRow& row, ImVec2 c) {
 void mark_sample(ImDrawList* list, Sign sign, ImVec2 c) {
   switch (sign) {
     case Sign::token:
-      return symbols::token(list, c, "7", true);
+      return symbols::token(list, c, "7");
     case Sign::inbox:
       return symbols::inbox(list, c - ImVec2(px(20), 0),
                             {c.x - px(11), c.y - px(8), px(28), px(16)});

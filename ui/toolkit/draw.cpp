@@ -239,17 +239,6 @@ void hatch_rect(Surface surface, const Rect& rect, ImU32 color) {
   surface.unclip();
 }
 
-void arc(Surface surface, ImVec2 center, float radius, float part, ImU32 color, float width) {
-  part = std::clamp(part, 0.f, 1.f);
-  if (part <= 0.001f) return;
-  // What is left ends at noon, so that the gap opens clockwise like a hand that has passed.
-  const float end = -pi / 2 + 2 * pi;
-  const float begin = end - 2 * pi * part;
-  surface.arc(center, radius, begin, end, std::max(6, static_cast<int>(64 * part)), color, width);
-  surface.disc(center + ImVec2(std::cos(begin), std::sin(begin)) * radius, width / 2, color);
-  surface.disc(center + ImVec2(std::cos(end), std::sin(end)) * radius, width / 2, color);
-}
-
 void hexagon(Surface surface, ImVec2 center, float radius, ImU32 fill_color, ImU32 stroke,
              float width) {
   const std::vector<ImVec2> points = corners(center, radius, 6, -pi / 2);

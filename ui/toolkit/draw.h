@@ -84,8 +84,6 @@ void dashed(Surface surface, Path path, std::span<const ImVec2> points, ImU32 co
 // Diagonal stripes inside a circle or a rounded bar.
 void hatch_circle(Surface surface, ImVec2 center, float radius, ImU32 color);
 void hatch_rect(Surface surface, const Rect& rect, ImU32 color);
-// Clockwise from noon; `part` of the whole turn is left.
-void arc(Surface surface, ImVec2 center, float radius, float part, ImU32 color, float width);
 void hexagon(Surface surface, ImVec2 center, float radius, ImU32 fill, ImU32 stroke, float width);
 void triangle(Surface surface, ImVec2 a, ImVec2 b, ImVec2 c, ImU32 color);
 // `along` is the arrow's direction, of length 1.

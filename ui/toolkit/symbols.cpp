@@ -207,17 +207,17 @@ void lost(Surface surface, ImVec2 at, float size, float strength) {
   draw_icon(surface, Icon::cross, at, px(16) * size, with_alpha(palette().vermilion, strength));
 }
 
-float token_radius(std::string_view number, bool small) {
-  return std::max(px(small ? 10 : 13), draw::text_width(Type::mono_small, number) / 2 + px(7));
+float token_radius(std::string_view number) {
+  return std::max(px(10), draw::text_width(Type::mono_small, number) / 2 + px(7));
 }
 
-void token(Surface surface, ImVec2 at, std::string_view number, bool small, bool filled) {
+void token(Surface surface, ImVec2 at, std::string_view number, bool filled) {
   const Palette& p = palette();
   const Type type = Type::caption_strong;
   // The light theme's yellow is dark enough for text, and would look brown as a fill.
   const bool is_light = theme() == Theme::light;
   const ImU32 yellow = is_light ? IM_COL32(0xF0, 0xE4, 0x42, 0xFF) : p.yellow;
-  draw::hexagon(surface, at, token_radius(number, small), filled ? yellow : p.panel,
+  draw::hexagon(surface, at, token_radius(number), filled ? yellow : p.panel,
                 filled ? p.yellow : p.muted, px(1.5f));
   draw::text(surface, at.x, at.y + face(type).cap / 2, type,
              filled && !is_light ? p.ground : p.text, number, draw::Align::center);

@@ -41,8 +41,8 @@ void message(Surface surface, ImVec2 at, std::uint16_t kind, float radius, ImU32
 // `strength` is its opacity.
 void lost(Surface surface, ImVec2 at, float size, float strength);
 
-float token_radius(std::string_view number, bool small);
-void token(Surface surface, ImVec2 at, std::string_view number, bool small, bool filled = true);
+float token_radius(std::string_view number);
+void token(Surface surface, ImVec2 at, std::string_view number, bool filled = true);
 // Nodes of one term look alike, and the number says which.
 ImU32 epoch_color(std::int64_t number);
 

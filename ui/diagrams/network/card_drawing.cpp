@@ -158,8 +158,7 @@ void draw_item(const Scene& scene, Surface surface, const Rect& rect, const Plac
                mix(p.panel, tint, item.status == viz::Status::muted ? 0.13f : 0.35f), px(5));
   }
   if (item.kind == CellKind::token)
-    symbols::token(surface, {rect.right() - px(12), rect.center().y}, std::to_string(item.value),
-                   true);
+    symbols::token(surface, {rect.right() - px(12), rect.center().y}, std::to_string(item.value));
   const ImU32 ink = cells::ink(item.status, is_removed ? p.muted : p.text);
   draw_icon(surface, cells::sign(item.status), {rect.x + px(9), rect.y + px(10)}, px(10), ink);
   Rect line = text_room(item, {rect.x, rect.y + px(2.5f), rect.w, px(item_text_line)});
@@ -316,8 +315,8 @@ void draw_card(const Scene& scene, Surface surface, const Rect& rect, const viz:
   Rect title{rect.x + px(10), rect.y + px(2), rect.w - px(18), px(card_title_height - 3)};
   if (card.token != 0) {
     const std::string number = std::to_string(card.token);
-    const float radius = symbols::token_radius(number, true);
-    symbols::token(surface, {title.right() - radius + px(2), title.center().y}, number, true,
+    const float radius = symbols::token_radius(number);
+    symbols::token(surface, {title.right() - radius + px(2), title.center().y}, number,
                    scene.stage.are_tokens_checked);
     title.w -= 2 * radius;
   }

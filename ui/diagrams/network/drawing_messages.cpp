@@ -47,8 +47,8 @@ void NetworkDrawing::draw_messages(const Scene& scene) {
     const std::int64_t token = i < moment.labels.size() ? moment.labels[i].token : 0;
     float radius = px(small ? 3.5f : 6);
     if (token > 0 && token <= drawn_token_max && moment.detailed()) {
-      radius = symbols::token_radius(std::to_string(token), true);
-      symbols::token(surface, at, std::to_string(token), true, scene.stage.are_tokens_checked);
+      radius = symbols::token_radius(std::to_string(token));
+      symbols::token(surface, at, std::to_string(token), scene.stage.are_tokens_checked);
     } else {
       symbols::message(surface, at, message.kind, radius, color);
     }

@@ -68,7 +68,7 @@ void NetworkDrawing::draw_shape(const Scene& scene, std::size_t index) {
     symbols::violation(surface_, node.shape, node.condition, center, radius);
   if (node.card.token != 0) {
     symbols::token(surface_, center + ImVec2(radius, -radius), std::to_string(node.card.token),
-                   true, scene.stage.are_tokens_checked);
+                   scene.stage.are_tokens_checked);
   }
   const Rect name = name_place(scene, index);
   const bool is_on_fill = is_leader && are_names_inside_;

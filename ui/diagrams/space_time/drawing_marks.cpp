@@ -133,14 +133,14 @@ void SpaceTimeDrawing::draw_tokens(const Scene& scene) {
     const float row = std::min(1.f, pitch_ / std::abs(span.b.y - span.a.y));
     for (float part = 1 - row / 2; part > 0; part -= row) {
       const ImVec2 at = lerp(span.a, span.b, part);
-      const Rect area = Rect{at.x, at.y, 0, 0}.grown(symbols::token_radius(number, true));
+      const Rect area = Rect{at.x, at.y, 0, 0}.grown(symbols::token_radius(number));
       const auto is_on_marked_line = [&](const Span& other) {
         return other.is_marked && &other != &span && segment_crosses(other.a, other.b, area);
       };
       if (area.x < plot_.x || std::any_of(spans_.begin(), spans_.end(), is_on_marked_line) ||
           !claim(area))
         continue;
-      symbols::token(surface_, at, number, true, scene.stage.are_tokens_checked);
+      symbols::token(surface_, at, number, scene.stage.are_tokens_checked);
       break;
     }
   }
