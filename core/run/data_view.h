@@ -175,8 +175,8 @@ struct UnsavedField {
   std::string path;  // "disk.voted_for", or "disk" for all of it
 };
 
-// What is drawn in a node, in place of the field that the window would pick: a word whose status
-// tints the node, a bar that is drawn as a row of votes, or a clock.
+// The large value on the card of a node for which the protocol writes no card. In the compact form,
+// its status tints the node's shape.
 struct NodeState {
   NodeId node;
   Cell cell;
@@ -202,7 +202,7 @@ struct Views {
   // The messages that show their sender's stamp; by default, all.
   std::optional<std::vector<std::string>> stamped_messages;
   bool stamps_form_cut = false;  // each node's last stamp lies on a cut, which is drawn
-  std::vector<NodeId> leaders;   // drawn filled
+  std::vector<NodeId> leaders;   // a card gets a heavy blue frame, and a shape is filled
   Phrase summary;                // of the whole system, for a playground's status; may be empty
   bool is_stalled = false;       // the summary says why no request can succeed at the moment
   std::vector<NodeState> states;

@@ -15,7 +15,7 @@
 
 namespace netsplit {
 
-// How a role is drawn; its meaning is in the role's name.
+// How a role is drawn where its card does not fit. Its meaning is in the role's name.
 enum class Shape : std::uint8_t { client, server, coordinator, storage, attacker };
 
 struct RoleInfo {
