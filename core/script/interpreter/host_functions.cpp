@@ -27,8 +27,8 @@ JSValue refuse_to_test(JSContext* context, JSValueConst, int, JSValueConst* give
 
 JSValue run_process(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
   Machine& machine = Machine::of(context);
-  if (machine.process == nullptr || JS_IsArray(context, given[0]) != 1 ||
-      quickjs_kind(given[0]) != QUICKJS_ARRAY || quickjs_length(given[0]) == 0)
+  if (machine.process == nullptr || quickjs_kind(given[0]) != QUICKJS_ARRAY ||
+      quickjs_length(given[0]) == 0)
     return throw_text(context, "runProcess needs a project, and an array of events");
   std::vector<std::string> events;
   for (std::uint32_t i = 0; JS_IsString(quickjs_element(given[0], i)); ++i)

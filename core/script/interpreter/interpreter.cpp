@@ -61,7 +61,7 @@ Answer answer_of(Machine& machine, JSValueConst value) {
     }
   }
   const Owned nodes = machine.field(value, "nodes");
-  if (!JS_IsObject(nodes.get()) || quickjs_kind(nodes.get()) != QUICKJS_ARRAY) return answer;
+  if (quickjs_kind(nodes.get()) != QUICKJS_ARRAY) return answer;
   for (std::uint32_t i = 0; i < quickjs_length(nodes.get()); ++i) {
     const NodeId id = node_of(machine, quickjs_element(nodes.get(), i));
     if (id != nobody) answer.nodes.push_back(id);
@@ -161,7 +161,7 @@ Verdict faulty_at(const Fault& fault) {
 
 // `measure` is a number, or {value, why}. Nothing with an exception when it is neither.
 std::optional<Verdict> within_budget(Machine& machine, JSValueConst measure, JSValueConst limit) {
-  const bool has_words = JS_IsObject(measure) && quickjs_kind(measure) == QUICKJS_OBJECT;
+  const bool has_words = quickjs_kind(measure) == QUICKJS_OBJECT;
   const Owned value = has_words ? machine.field(measure, "value") : Owned();
   const Owned why = has_words ? machine.field(measure, "why") : Owned();
   if (value.failed() || why.failed()) return std::nullopt;

@@ -11,11 +11,15 @@ namespace {
 constexpr std::int32_t asked_max = 10'000;
 constexpr std::string_view no_fields("\x0d\x00", 2);  // a group of none
 
-// Null with an exception where no handler runs.
-Surroundings* handler_of(Machine& machine) {
+using ContextMember = JSValue (*)(Machine&, Surroundings& handler, int count, JSValueConst* given);
+
+// Makes a function for QuickJS that throws unless a handler is running.
+template <ContextMember member>
+JSValue in_handler(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
   if (machine.handler == nullptr)
-    throw_text(machine.context(), "ctx can be used only while a handler runs");
-  return machine.handler;
+    return throw_text(context, "ctx can be used only while a handler runs");
+  return member(machine, *machine.handler, count, given);
 }
 
 bool may_ask(Machine& machine) {
@@ -84,7 +88,7 @@ std::optional<Event> event_of(Machine& machine, int count, JSValueConst* given, 
   }
   const Declaration& all = machine.declaration;
   const std::string_view name = is_message ? all.messages[*kind] : all.timers[*kind].name;
-  if (!JS_IsObject(given[1]) || quickjs_kind(given[1]) != QUICKJS_OBJECT) {
+  if (quickjs_kind(given[1]) != QUICKJS_OBJECT) {
     throw_text(machine.context(), std::string(name) + " is given " + machine.text(given[1]) +
                                       ": name its fields, as in {value: 1}");
     return std::nullopt;
@@ -107,147 +111,121 @@ std::optional<NodeId> node_of(Machine& machine, JSValueConst value, const char* 
 
 // --- Messages and timers ------------------------------------------------------------------------
 
-JSValue send(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr) return JS_EXCEPTION;
+JSValue send(Machine& machine, Surroundings& handler, int count, JSValueConst* given) {
   auto event = event_of(machine, count - 1, given + 1, true);
   if (!event) return JS_EXCEPTION;
-  const bool is_list = JS_IsObject(given[0]) && quickjs_kind(given[0]) == QUICKJS_ARRAY;
+  const bool is_list = quickjs_kind(given[0]) == QUICKJS_ARRAY;
   const std::uint32_t receivers = is_list ? quickjs_length(given[0]) : 1;
   for (std::uint32_t i = 0; i < receivers; ++i) {
     const JSValueConst one = is_list ? quickjs_element(given[0], i) : given[0];
     const auto to = node_of(machine, one, "the receiver");
     if (!to || !may_ask(machine)) return JS_EXCEPTION;
-    handler->send(*to, i + 1 < receivers ? *event : std::move(*event));
+    handler.send(*to, i + 1 < receivers ? *event : std::move(*event));
   }
   return JS_UNDEFINED;
 }
 
 // ctx.after("5s", "name", {…}), or ctx.after(["1s", "2s"], …): somewhere between.
-JSValue after(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr || !may_ask(machine)) return JS_EXCEPTION;
-  const bool is_window = JS_IsObject(given[0]) && quickjs_kind(given[0]) == QUICKJS_ARRAY;
+JSValue after(Machine& machine, Surroundings& handler, int count, JSValueConst* given) {
+  if (!may_ask(machine)) return JS_EXCEPTION;
+  const bool is_window = quickjs_kind(given[0]) == QUICKJS_ARRAY;
   const auto low = duration_of(machine, is_window ? quickjs_element(given[0], 0) : given[0]);
   const auto high = is_window && low ? duration_of(machine, quickjs_element(given[0], 1)) : low;
   if (!low || !high) return JS_EXCEPTION;
   auto event = event_of(machine, count - 1, given + 1, false);
   if (!event) return JS_EXCEPTION;
-  handler->set_timer(std::move(*event), *low, *high);
+  handler.set_timer(std::move(*event), *low, *high);
   return JS_UNDEFINED;
 }
 
-JSValue cancel(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr || !may_ask(machine)) return JS_EXCEPTION;
+JSValue cancel(Machine& machine, Surroundings& handler, int count, JSValueConst* given) {
+  if (!may_ask(machine)) return JS_EXCEPTION;
   auto event = event_of(machine, count, given, false);
   if (!event) return JS_EXCEPTION;
-  handler->cancel_timer(std::move(*event));
+  handler.cancel_timer(std::move(*event));
   return JS_UNDEFINED;
 }
 
 // --- Choices, work, clocks ----------------------------------------------------------------------
 
-JSValue choose(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  const auto n =
-      handler != nullptr ? number_of(machine, given[0], "the number of choices") : std::nullopt;
+JSValue choose(Machine& machine, Surroundings& handler, int, JSValueConst* given) {
+  const auto n = number_of(machine, given[0], "the number of choices");
   if (!n) return JS_EXCEPTION;
   if (*n < 1 || *n > INT32_MAX)
-    return throw_text(context,
+    return throw_text(machine.context(),
                       "ctx.choose(" + std::to_string(*n) + "): expected at least one choice");
-  return JS_NewInt64(context, handler->choose(static_cast<std::uint32_t>(*n)));
+  return JS_NewInt64(machine.context(), handler.choose(static_cast<std::uint32_t>(*n)));
 }
 
-JSValue chance(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr) return JS_EXCEPTION;
+JSValue chance(Machine& machine, Surroundings& handler, int, JSValueConst* given) {
   const auto ppm = JS_IsString(given[0]) ? ppm_of(machine.text(given[0]))
                                          : number_of(machine, given[0], "the probability");
   if (!ppm) {
-    return throw_text(context, "the probability is " + machine.text(given[0]) +
-                                   ": expected \"10%\", or parts per million");
+    return throw_text(machine.context(), "the probability is " + machine.text(given[0]) +
+                                             ": expected \"10%\", or parts per million");
   }
-  return JS_NewBool(context, handler->chance(*ppm));
+  return JS_NewBool(machine.context(), handler.chance(*ppm));
 }
 
-JSValue work(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  const auto time = handler != nullptr ? duration_of(machine, given[0]) : std::nullopt;
+JSValue work(Machine& machine, Surroundings& handler, int, JSValueConst* given) {
+  const auto time = duration_of(machine, given[0]);
   if (!time) return JS_EXCEPTION;
-  handler->work(*time);
+  handler.work(*time);
   return JS_UNDEFINED;
 }
 
-JSValue sync_disk(JSContext* context, JSValueConst, int, JSValueConst*, int) {
-  Surroundings* handler = handler_of(Machine::of(context));
-  if (handler == nullptr) return JS_EXCEPTION;
-  handler->sync();
+JSValue sync_disk(Machine&, Surroundings& handler, int, JSValueConst*) {
+  handler.sync();
   return JS_UNDEFINED;
 }
 
-JSValue clock(JSContext* context, JSValueConst, int, JSValueConst*, int is_wall) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr) return JS_EXCEPTION;
+template <Time (Surroundings::*read)()>
+JSValue clock(Machine& machine, Surroundings& handler, int, JSValueConst*) {
   machine.accesses.note(Precondition::no_clock_read);
   if (machine.is_testing_condition) {
     machine.mistakes.note(
         "the passing of time does not wake ctx.until, which tests its condition only after a "
         "handler: use ctx.sleep, or Promise.race([ctx.until(…), ctx.sleep(…)])");
   }
-  return JS_NewInt64(context, is_wall != 0 ? handler->wall_clock() : handler->monotonic());
+  return JS_NewInt64(machine.context(), (handler.*read)());
 }
 
 // --- Who is there -------------------------------------------------------------------------------
 
-JSValue first(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
+JSValue first(Machine& machine, Surroundings& handler, int, JSValueConst* given) {
   const std::int32_t role = machine.role_index(given[0]);
-  if (role < 0 || handler_of(machine) == nullptr) return JS_EXCEPTION;
-  return machine.node(machine.handler->first_of(role));
+  if (role < 0) return JS_EXCEPTION;
+  return machine.node(handler.first_of(role));
 }
 
-JSValue all(JSContext* context, JSValueConst, int, JSValueConst* given, int but_itself) {
-  Machine& machine = Machine::of(context);
+template <bool but_itself>
+JSValue all(Machine& machine, Surroundings& handler, int, JSValueConst* given) {
   const std::int32_t role = machine.role_index(given[0]);
-  if (role < 0 || handler_of(machine) == nullptr) return JS_EXCEPTION;
-  const JSValue list = JS_NewArray(context);
-  const NodeId left_out = but_itself != 0 ? machine.handler->self() : nobody;
-  for (const NodeId id : machine.handler->nodes_of(role))
-    if (id != left_out) quickjs_append(context, list, machine.node(id));
+  if (role < 0) return JS_EXCEPTION;
+  const JSValue list = JS_NewArray(machine.context());
+  const NodeId left_out = but_itself ? handler.self() : nobody;
+  for (const NodeId id : handler.nodes_of(role))
+    if (id != left_out) quickjs_append(machine.context(), list, machine.node(id));
   return list;
 }
 
-JSValue numbered(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
+JSValue numbered(Machine& machine, Surroundings& handler, int, JSValueConst* given) {
   const auto id = number_of(machine, given[0], "the node's id");
-  if (!id || handler_of(machine) == nullptr) return JS_EXCEPTION;
-  if (*id < 0 || *id >= machine.handler->node_count()) return JS_NULL;
+  if (!id) return JS_EXCEPTION;
+  if (*id < 0 || *id >= handler.node_count()) return JS_NULL;
   return machine.node(NodeId{static_cast<std::int32_t>(*id)});
 }
 
-enum class Of : std::uint8_t { self, parameters, node_count };
+JSValue own_node(Machine& machine, Surroundings& handler, int, JSValueConst*) {
+  return machine.node(handler.self());
+}
 
-JSValue of_context(JSContext* context, JSValueConst, int, JSValueConst*, int of) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr) return JS_EXCEPTION;
-  switch (static_cast<Of>(of)) {
-    case Of::self:
-      return machine.node(handler->self());
-    case Of::parameters:
-      return machine.parameters(handler->params());
-    case Of::node_count:
-      return JS_NewInt32(context, handler->node_count());
-  }
-  return JS_UNDEFINED;
+JSValue handler_parameters(Machine& machine, Surroundings& handler, int, JSValueConst*) {
+  return machine.parameters(handler.params());
+}
+
+JSValue handler_node_count(Machine& machine, Surroundings& handler, int, JSValueConst*) {
+  return JS_NewInt32(machine.context(), handler.node_count());
 }
 
 // --- What clients ask, and what was so -----------------------------------------------------------
@@ -273,32 +251,29 @@ std::optional<std::string_view> lasting_name(Machine& machine, JSValueConst valu
 }
 
 // ctx.invoke("write", {key, value, expected})
-JSValue invoke(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr || !may_ask(machine)) return JS_EXCEPTION;
+JSValue invoke(Machine& machine, Surroundings& handler, int, JSValueConst* given) {
+  if (!may_ask(machine)) return JS_EXCEPTION;
   const auto name = lasting_name(machine, given[0]);
   const auto key = name ? number_in(machine, given[1], "key") : std::nullopt;
   const auto value = key ? number_in(machine, given[1], "value") : std::nullopt;
   const auto expected = value ? number_in(machine, given[1], "expected") : std::nullopt;
   if (!expected) return JS_EXCEPTION;
-  if (machine.declaration.value_is_node && (*value < 0 || *value >= handler->node_count()))
-    return throw_text(context, "operations.valueIsNode is set, but this value is not a node");
+  if (machine.declaration.value_is_node && (*value < 0 || *value >= handler.node_count()))
+    return throw_text(machine.context(),
+                      "operations.valueIsNode is set, but this value is not a node");
   OperationRecord record;
   record.operation = {*name, *key, *value, *expected};
   if (machine.declaration.history && *name != machine.known_operation) {
     const auto judged = check::history_of_run({record}, {}, machine.declaration.history);
-    if (!judged) return throw_text(context, judged.error(), *name);
+    if (!judged) return throw_text(machine.context(), judged.error(), *name);
     machine.known_operation = *name;
   }
-  return JS_NewInt64(context, handler->invoke(record.operation));
+  return JS_NewInt64(machine.context(), handler.invoke(record.operation));
 }
 
 // ctx.complete(number, "ok", result)
-JSValue complete(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr || !may_ask(machine)) return JS_EXCEPTION;
+JSValue complete(Machine& machine, Surroundings& handler, int count, JSValueConst* given) {
+  if (!may_ask(machine)) return JS_EXCEPTION;
   const auto number = number_of(machine, given[0], "the operation's number");
   if (!number) return JS_EXCEPTION;
   const std::string outcome = machine.text(given[1]);
@@ -306,8 +281,9 @@ JSValue complete(JSContext* context, JSValueConst, int count, JSValueConst* give
   const auto found = std::find(outcomes.begin() + 1, outcomes.end(), outcome);
   if (found == outcomes.end()) {
     return throw_text(
-        context, "the outcome is " + outcome +
-                     ": expected \"ok\", \"failed\", or \"unknown\" if the client cannot tell");
+        machine.context(),
+        "the outcome is " + outcome +
+            ": expected \"ok\", \"failed\", or \"unknown\" if the client cannot tell");
   }
   std::int64_t result = 0;
   if (count > 2 && JS_IsNull(given[2])) {
@@ -317,34 +293,30 @@ JSValue complete(JSContext* context, JSValueConst, int count, JSValueConst* give
     if (!value) return JS_EXCEPTION;
     result = *value;
   }
-  handler->complete(static_cast<std::uint32_t>(*number),
-                    static_cast<Outcome>(found - outcomes.begin()), result);
+  handler.complete(static_cast<std::uint32_t>(*number),
+                   static_cast<Outcome>(found - outcomes.begin()), result);
   return JS_UNDEFINED;
 }
 
 // ctx.tookEffect(client, key)
-JSValue took_effect(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr || !may_ask(machine)) return JS_EXCEPTION;
+JSValue took_effect(Machine& machine, Surroundings& handler, int count, JSValueConst* given) {
+  if (!may_ask(machine)) return JS_EXCEPTION;
   const auto client = node_of(machine, given[0], "the client");
   const auto key = count > 1 && client ? number_of(machine, given[1], "the key") : 0;
   if (!client || !key) return JS_EXCEPTION;
-  handler->took_effect(*client, *key);
+  handler.took_effect(*client, *key);
   return JS_UNDEFINED;
 }
 
 // ctx.establish("decided", key, value, node)
-JSValue establish(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* handler = handler_of(machine);
-  if (handler == nullptr || !may_ask(machine)) return JS_EXCEPTION;
+JSValue establish(Machine& machine, Surroundings& handler, int count, JSValueConst* given) {
+  if (!may_ask(machine)) return JS_EXCEPTION;
   const auto name = lasting_name(machine, given[0]);
   const auto key = name && count > 1 ? number_of(machine, given[1], "the key") : 0;
   const auto value = key && count > 2 ? number_of(machine, given[2], "the value") : 0;
   const auto node = count > 3 ? node_of(machine, given[3], "the node") : std::optional(nobody);
   if (!name || !key || !value || !node) return JS_EXCEPTION;
-  handler->establish({*name, *key, *value, *node});
+  handler.establish({*name, *key, *value, *node});
   return JS_UNDEFINED;
 }
 
@@ -372,26 +344,26 @@ std::optional<std::int64_t> ppm_of(std::string_view text) {
 void add_handler_context(Machine& machine, JSValueConst behind) {
   machine.context_object = machine.own(JS_NewObjectProto(machine.context(), behind));
   const JSValueConst ctx = machine.context_object.get();
-  machine.add_function(ctx, "send", 3, send);
-  machine.add_function(ctx, "after", 3, after);
-  machine.add_function(ctx, "cancel", 2, cancel);
-  machine.add_function(ctx, "choose", 1, choose);
-  machine.add_function(ctx, "chance", 1, chance);
-  machine.add_function(ctx, "work", 1, work);
-  machine.add_function(ctx, "sync", 0, sync_disk);
-  machine.add_function(ctx, "clock", 0, clock, 0);
-  machine.add_function(ctx, "wallClock", 0, clock, 1);
-  machine.add_function(ctx, "first", 1, first);
-  machine.add_function(ctx, "all", 1, all);
-  machine.add_function(ctx, "others", 1, all, 1);
-  machine.add_function(ctx, "node", 1, numbered);
-  machine.add_function(ctx, "invoke", 2, invoke);
-  machine.add_function(ctx, "complete", 3, complete);
-  machine.add_function(ctx, "tookEffect", 2, took_effect);
-  machine.add_function(ctx, "establish", 4, establish);
-  machine.add_getter(ctx, "self", of_context, static_cast<int>(Of::self));
-  machine.add_getter(ctx, "parameters", of_context, static_cast<int>(Of::parameters));
-  machine.add_getter(ctx, "nodeCount", of_context, static_cast<int>(Of::node_count));
+  machine.add_function(ctx, "send", 3, in_handler<send>);
+  machine.add_function(ctx, "after", 3, in_handler<after>);
+  machine.add_function(ctx, "cancel", 2, in_handler<cancel>);
+  machine.add_function(ctx, "choose", 1, in_handler<choose>);
+  machine.add_function(ctx, "chance", 1, in_handler<chance>);
+  machine.add_function(ctx, "work", 1, in_handler<work>);
+  machine.add_function(ctx, "sync", 0, in_handler<sync_disk>);
+  machine.add_function(ctx, "clock", 0, in_handler<clock<&Surroundings::monotonic>>);
+  machine.add_function(ctx, "wallClock", 0, in_handler<clock<&Surroundings::wall_clock>>);
+  machine.add_function(ctx, "first", 1, in_handler<first>);
+  machine.add_function(ctx, "all", 1, in_handler<all<false>>);
+  machine.add_function(ctx, "others", 1, in_handler<all<true>>);
+  machine.add_function(ctx, "node", 1, in_handler<numbered>);
+  machine.add_function(ctx, "invoke", 2, in_handler<invoke>);
+  machine.add_function(ctx, "complete", 3, in_handler<complete>);
+  machine.add_function(ctx, "tookEffect", 2, in_handler<took_effect>);
+  machine.add_function(ctx, "establish", 4, in_handler<establish>);
+  machine.add_getter(ctx, "self", in_handler<own_node>);
+  machine.add_getter(ctx, "parameters", in_handler<handler_parameters>);
+  machine.add_getter(ctx, "nodeCount", in_handler<handler_node_count>);
 }
 
 }  // namespace netsplit::script

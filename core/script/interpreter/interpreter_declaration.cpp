@@ -21,10 +21,6 @@ Fault at_name(const Machine& machine, std::string_view name, std::string text) {
   return machine.source().fault_at(found != nullptr ? found->begin : 0, std::move(text));
 }
 
-bool is_array(JSValueConst value) {
-  return JS_IsObject(value) && quickjs_kind(value) == QUICKJS_ARRAY;
-}
-
 class Reader {
  public:
   Reader(Machine& machine, JSValueConst exports) : machine_(machine), exports_(exports) {}
@@ -66,9 +62,7 @@ class Reader {
       const Owned said = machine_.field(sentences_.get(), name.c_str());
       if (said.exists()) return machine_.text(said.get());
     }
-    std::string sentence = words(name) + ".";
-    sentence = capitalized(std::move(sentence));
-    return sentence;
+    return capitalized(words(name) + ".");
   }
 
   std::optional<Fault> find_misspelt() {
@@ -107,8 +101,7 @@ class Reader {
       Declaration::Parameter parameter;
       parameter.name = snake_case(name);
       parameter.sentence = sentence_of(name);
-      const bool is_object =
-          JS_IsObject(given.get()) && quickjs_kind(given.get()) == QUICKJS_OBJECT;
+      const bool is_object = quickjs_kind(given.get()) == QUICKJS_OBJECT;
       const Owned usual = is_object ? machine_.field(given.get(), "usual") : Owned();
       const Owned of = is_object ? machine_.field(given.get(), "of") : Owned();
       const bool is_read = of.exists()
@@ -155,7 +148,7 @@ class Reader {
       parameter.high = ppm ? 1'000'000 : std::max(hours(1), parameter.usual);
       return true;
     }
-    if (!JS_IsObject(usual) || quickjs_kind(usual) != QUICKJS_ARRAY) return false;
+    if (quickjs_kind(usual) != QUICKJS_ARRAY) return false;
     parameter.unit = Unit::choice;
     const std::uint32_t count = quickjs_length(usual);
     for (std::uint32_t i = 0; i < std::min(count, 64U); ++i)
@@ -165,7 +158,7 @@ class Reader {
   }
 
   bool read_choice(JSValueConst of, JSValueConst usual, Declaration::Parameter& parameter) {
-    if (!is_array(of) || !read_usual(of, parameter)) return false;
+    if (quickjs_kind(of) != QUICKJS_ARRAY || !read_usual(of, parameter)) return false;
     const auto& all = parameter.choices;
     parameter.usual = std::find(all.begin(), all.end(), machine_.text(usual)) - all.begin();
     return parameter.usual <= parameter.high;
@@ -188,7 +181,7 @@ class Reader {
 
   std::optional<Fault> read_properties(const Owned& all, PropertyKind kind) {
     for (auto& [name, function] : entries_of(machine_, all.get())) {
-      if (JS_IsObject(function.get()) && quickjs_kind(function.get()) == QUICKJS_OBJECT) {
+      if (quickjs_kind(function.get()) == QUICKJS_OBJECT) {
         function = machine_.field(function.get(), "holds");
         machine_.predicates.push_back(machine_.properties.size());
       }
@@ -235,7 +228,7 @@ class Reader {
     const Owned all = machine_.field(exports_, kind);
     for (auto& [name, given] : entries_of(machine_, all.get())) {
       MeterUnit unit = stopwatch ? MeterUnit::time_us : MeterUnit::count;
-      if (JS_IsObject(given.get()) && quickjs_kind(given.get()) == QUICKJS_OBJECT) {
+      if (quickjs_kind(given.get()) == QUICKJS_OBJECT) {
         const std::string word = machine_.text(machine_.field(given.get(), "unit").get());
         const auto units = enumerator_names<MeterUnit>();
         const auto found = std::find(units.begin(), units.end(), word == "time" ? "time_us" : word);
@@ -273,10 +266,10 @@ class Reader {
   std::optional<Fault> read_links() {
     const Owned all = machine_.field(exports_, "linked");
     if (!all.exists()) return std::nullopt;
-    bool sound = is_array(all.get());
+    bool sound = quickjs_kind(all.get()) == QUICKJS_ARRAY;
     for (std::uint32_t i = 0; sound && i < quickjs_length(all.get()); ++i) {
       const JSValueConst pair = quickjs_element(all.get(), i);
-      sound = is_array(pair) && quickjs_length(pair) == 2;
+      sound = quickjs_kind(pair) == QUICKJS_ARRAY && quickjs_length(pair) == 2;
       if (!sound) break;
       const Declaration::Link link{machine_.role_index(quickjs_element(pair, 0)),
                                    machine_.role_index(quickjs_element(pair, 1))};

@@ -139,7 +139,6 @@ std::optional<Fault> Machine::run_prelude_text() {
                [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
                  return JS_NewBool(context, Machine::of(context).values().is_record(given[0]));
                });
-  add_function(native.get(), "condition", 1, condition_of);
   add_function(native.get(), "isInHandler", 0,
                [](JSContext* context, JSValueConst, int, JSValueConst*, int) {
                  return JS_NewBool(context, Machine::of(context).handler != nullptr);
@@ -188,7 +187,7 @@ std::optional<Fault> Machine::run_prelude_text() {
   values_.set_prototype(PackedValues::disk, guard_of("disk").release());
   parameters_guard = guard_of("ctx.parameters");
   add_handler_context(*this, guard_of("ctx").get());
-  add_world(*this, guard_of("world").get());
+  add_world(*this, native.get(), guard_of("world").get());
   JSValueConst ctx = context_object.get();
   const Owned add_calls = field(made.get(), "add_calls");
   if (own(JS_Call(context_, add_calls.get(), JS_UNDEFINED, 1, &ctx)).failed()) return fault();
@@ -401,12 +400,12 @@ void Machine::add_function(JSValueConst object, const char* name, int length, Fu
       JS_PROP_WRITABLE | JS_PROP_CONFIGURABLE);
 }
 
-void Machine::add_getter(JSValueConst object, const char* name, Function function, int magic) {
+void Machine::add_getter(JSValueConst object, const char* name, Function function) {
   const JSAtom atom = JS_NewAtom(context_, name);
   JS_DefinePropertyGetSet(
       context_, object, atom,
-      JS_NewCFunctionMagic(context_, function, name, 0, JS_CFUNC_generic_magic, magic),
-      JS_UNDEFINED, JS_PROP_CONFIGURABLE);
+      JS_NewCFunctionMagic(context_, function, name, 0, JS_CFUNC_generic_magic, 0), JS_UNDEFINED,
+      JS_PROP_CONFIGURABLE);
   JS_FreeAtom(context_, atom);
 }
 

@@ -134,7 +134,7 @@ class Machine {
   using Function = JSValue (*)(JSContext*, JSValueConst, int, JSValueConst*, int);
   void add_function(JSValueConst object, const char* name, int length, Function function,
                     int magic = 0);
-  void add_getter(JSValueConst object, const char* name, Function function, int magic = 0);
+  void add_getter(JSValueConst object, const char* name, Function function);
   JSValue node(NodeId id) {
     return id.value < 0 ? JS_NULL : values_.number(PackedKind::node, id.value);
   }
@@ -242,13 +242,11 @@ class Machine {
 // The parts. What they make stands before `behind`, which speaks when something is misspelt.
 void add_numbers(Machine& machine);      // token(), epoch(), logIndex(), and nodes
 void add_comparisons(Machine& machine);  // equal(), hash()
-void add_handler_context(Machine& machine, JSValueConst behind);  // `ctx`
-void add_world(Machine& machine, JSValueConst behind);            // `world`
+void add_handler_context(Machine& machine, JSValueConst behind);             // `ctx`
+void add_world(Machine& machine, JSValueConst native, JSValueConst behind);  // `world`
 // A node as a property sees it: its role's fields, which cannot change, and `node`.
 JSValue seen_node(Machine& machine, Surroundings& view, NodeId id);
 JSValue seen_operation(Machine& machine, const OperationRecord& record);
-JSValue condition_of(JSContext* context, JSValueConst self, int count, JSValueConst* given,
-                     int magic);
 // Reads roles, messages and all else from what the module exports.
 std::optional<Fault> declare(Machine& machine, JSValueConst exports);
 

@@ -90,8 +90,7 @@ std::vector<std::string> methods_of(Machine& machine, const Role& role) {
   std::vector<std::string> names;
   Owned at = machine.own(JS_DupValue(context, role.prototype.get()));
   const void* const end = machine.values().prototype(PackedValues::plain);
-  while (JS_IsObject(at.get()) && JS_VALUE_GET_PTR(at.get()) != end &&
-         quickjs_kind(at.get()) == QUICKJS_OBJECT) {
+  while (quickjs_kind(at.get()) == QUICKJS_OBJECT && JS_VALUE_GET_PTR(at.get()) != end) {
     for (const std::string& name : names_in(machine, at.get(), 0)) {
       const JSAtom atom = JS_NewAtom(context, name.c_str());
       const JSValueConst method = quickjs_own(at.get(), atom);  // without calling a getter

@@ -12,48 +12,45 @@ constexpr std::int32_t seen_max = 2'000;  // of so many nodes the last looks are
 constexpr std::int32_t few_nodes = 16;    // and of so many earlier ones too
 constexpr std::size_t bytes_seen_max = 256 << 10;
 
-Surroundings* view_of(Machine& machine) {
-  if (machine.view == nullptr)
-    throw_text(
-        machine.context(),
-        "a handler cannot use world: a node sees only its own state and the messages it receives");
-  return machine.view;
+using WorldMember = JSValue (*)(Machine&, Surroundings& view, JSValueConst* given);
+
+// Makes a function for QuickJS that throws unless a property, a meter or a view is being evaluated.
+template <WorldMember member>
+JSValue in_view(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
+  Machine& machine = Machine::of(context);
+  if (machine.view != nullptr) return member(machine, *machine.view, given);
+  return throw_text(
+      context,
+      "a handler cannot use world: a node sees only its own state and the messages it receives");
 }
 
-JSValue all_in_world(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
+JSValue all_in_world(Machine& machine, Surroundings& view, JSValueConst* given) {
   const std::int32_t role = machine.role_index(given[0]);
-  Surroundings* view = role >= 0 ? view_of(machine) : nullptr;
-  if (view == nullptr) return JS_EXCEPTION;
-  const JSValue list = JS_NewArray(context);
-  for (const NodeId id : view->nodes_of(role)) {
-    const JSValue node = seen_node(machine, *view, id);
-    if (JS_IsException(node) == 0 && quickjs_append(context, list, node) >= 0) continue;
-    JS_FreeValue(context, list);
+  if (role < 0) return JS_EXCEPTION;
+  const JSValue list = JS_NewArray(machine.context());
+  for (const NodeId id : view.nodes_of(role)) {
+    const JSValue node = seen_node(machine, view, id);
+    if (JS_IsException(node) == 0 && quickjs_append(machine.context(), list, node) >= 0) continue;
+    JS_FreeValue(machine.context(), list);
     return JS_EXCEPTION;
   }
   return list;
 }
 
-JSValue first_in_world(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
+JSValue first_in_world(Machine& machine, Surroundings& view, JSValueConst* given) {
   const std::int32_t role = machine.role_index(given[0]);
-  Surroundings* view = role >= 0 ? view_of(machine) : nullptr;
-  if (view == nullptr) return JS_EXCEPTION;
-  const NodeId id = view->first_of(role);
-  return id == nobody ? JS_NULL : seen_node(machine, *view, id);
+  if (role < 0) return JS_EXCEPTION;
+  const NodeId id = view.first_of(role);
+  return id == nobody ? JS_NULL : seen_node(machine, view, id);
 }
 
 // world.node(n): of a node that a field names, or of a number.
-JSValue node(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* view = view_of(machine);
-  if (view == nullptr) return JS_EXCEPTION;
+JSValue node(Machine& machine, Surroundings& view, JSValueConst* given) {
   if (JS_IsNull(given[0])) return JS_NULL;
   const auto number = number_of(machine, given[0], "the node");
   if (!number) return JS_EXCEPTION;
-  if (*number < 0 || *number >= view->node_count()) return JS_NULL;
-  return seen_node(machine, *view, NodeId{static_cast<std::int32_t>(*number)});
+  if (*number < 0 || *number >= view.node_count()) return JS_NULL;
+  return seen_node(machine, view, NodeId{static_cast<std::int32_t>(*number)});
 }
 
 void set(Machine& machine, JSValueConst object, const char* name, JSValue value) {
@@ -108,7 +105,7 @@ JSValue ranked_operation(Machine& machine, const OperationRecord& record) {
   return seen;
 }
 
-JSValue history(Machine& machine, Surroundings& view) {
+JSValue history(Machine& machine, Surroundings& view, JSValueConst*) {
   machine.accesses.note(Precondition::only_states_read);
   JSContext* context = machine.context();
   const JSValue list = JS_NewArray(context);
@@ -152,41 +149,35 @@ JSValue seen_fact(Machine& machine, const EstablishedFact& fact) {
   return seen;
 }
 
-JSValue facts(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* view = view_of(machine);
-  if (view == nullptr) return JS_EXCEPTION;
+JSValue facts(Machine& machine, Surroundings& view, JSValueConst* given) {
   machine.accesses.note(Precondition::only_states_read);
-  const JSValue list = JS_NewArray(context);
-  for (const EstablishedFact& fact : view->facts(machine.text(given[0]))) {
+  const JSValue list = JS_NewArray(machine.context());
+  for (const EstablishedFact& fact : view.facts(machine.text(given[0]))) {
     const JSValue one = seen_fact(machine, fact);
     if (JS_IsException(one)) break;
-    quickjs_append(context, list, one);
+    quickjs_append(machine.context(), list, one);
   }
   return list;
 }
 
 // world.neverTwo("led", (first, second) => "…"): a witness that names the facts, or nothing.
-JSValue never_two(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* view = view_of(machine);
-  if (view == nullptr) return JS_EXCEPTION;
-  if (JS_IsFunction(context, given[1]) == 0)
+JSValue never_two(Machine& machine, Surroundings& view, JSValueConst* given) {
+  if (JS_IsFunction(machine.context(), given[1]) == 0)
     return throw_text(
-        context,
+        machine.context(),
         "expected a function that describes the violation: neverTwo(name, (first, second) => `…`)");
   machine.accesses.note(Precondition::only_states_read);
-  const std::vector<EstablishedFact> two = view->contradiction(machine.text(given[0]));
+  const std::vector<EstablishedFact> two = view.contradiction(machine.text(given[0]));
   if (two.empty()) return JS_UNDEFINED;
   const Owned one = machine.own(seen_fact(machine, two[0]));
   const Owned other = machine.own(seen_fact(machine, two[1]));
-  Owned witness = machine.own(JS_NewObject(context));
+  Owned witness = machine.own(JS_NewObject(machine.context()));
   if (one.failed() || other.failed() || witness.failed()) return JS_EXCEPTION;
   JSValueConst both[] = {one.get(), other.get()};
-  const JSValue why = JS_Call(context, given[1], JS_UNDEFINED, 2, both);
+  const JSValue why = JS_Call(machine.context(), given[1], JS_UNDEFINED, 2, both);
   if (JS_IsException(why)) return why;
   set(machine, witness.get(), "why", why);
-  set(machine, witness.get(), "contradiction", JS_DupValue(context, given[0]));
+  set(machine, witness.get(), "contradiction", JS_DupValue(machine.context(), given[0]));
   return witness.release();
 }
 
@@ -203,25 +194,22 @@ void set_envelope_field(Machine& machine, JSValueConst object, const std::string
 }
 
 // Those on their way: their fields, and `from` and `to`.
-JSValue messages(JSContext* context, JSValueConst, int count, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* view = view_of(machine);
-  if (view == nullptr) return JS_EXCEPTION;
+JSValue messages(Machine& machine, Surroundings& view, JSValueConst* given) {
   const auto& names = machine.declaration.messages;
-  const bool any = count == 0 || JS_IsUndefined(given[0]);
+  const bool any = JS_IsUndefined(given[0]);
   const auto kind = std::find(names.begin(), names.end(), any ? "" : machine.text(given[0]));
   if (!any && kind == names.end())
-    return throw_text(context, "there is no message " + machine.text(given[0]));
+    return throw_text(machine.context(), "there is no message " + machine.text(given[0]));
   // A checker and a run keep them in orders of their own.
   machine.accesses.note(Precondition::only_states_read);
-  std::vector<MessageInFlight> sent = view->messages();
+  std::vector<MessageInFlight> sent = view.messages();
   if (!any)
     std::erase_if(sent, [&](const auto& one) { return one.content.kind != kind - names.begin(); });
   std::sort(sent.begin(), sent.end(), [](const MessageInFlight& a, const MessageInFlight& b) {
     return std::tie(a.from.value, a.to.value, a.content.kind, a.content.content.bytes) <
            std::tie(b.from.value, b.to.value, b.content.kind, b.content.content.bytes);
   });
-  const JSValue list = JS_NewArray(context);
+  const JSValue list = JS_NewArray(machine.context());
   for (const MessageInFlight& one : sent) {
     const JSValue object = machine.values().read_message(one.content.content.bytes);
     if (JS_IsException(object)) break;
@@ -229,28 +217,21 @@ JSValue messages(JSContext* context, JSValueConst, int count, JSValueConst* give
     set_envelope_field(machine, object, name, "from", machine.node(one.from));
     set_envelope_field(machine, object, name, "to", machine.node(one.to));
     set_envelope_field(machine, object, name, "message", machine.text_value(name));
-    quickjs_append(context, list, object);
+    quickjs_append(machine.context(), list, object);
   }
   return list;
 }
 
-enum class WorldMember : std::uint8_t { history, now, parameters, node_count };
+JSValue world_now(Machine& machine, Surroundings& view, JSValueConst*) {
+  return JS_NewInt64(machine.context(), view.now_us());
+}
 
-JSValue of_world(JSContext* context, JSValueConst, int, JSValueConst*, int of) {
-  Machine& machine = Machine::of(context);
-  Surroundings* view = view_of(machine);
-  if (view == nullptr) return JS_EXCEPTION;
-  switch (static_cast<WorldMember>(of)) {
-    case WorldMember::history:
-      return history(machine, *view);
-    case WorldMember::now:
-      return JS_NewInt64(context, view->now_us());
-    case WorldMember::parameters:
-      return machine.parameters(view->params());
-    case WorldMember::node_count:
-      return JS_NewInt32(context, view->node_count());
-  }
-  return JS_UNDEFINED;
+JSValue world_parameters(Machine& machine, Surroundings& view, JSValueConst*) {
+  return machine.parameters(view.params());
+}
+
+JSValue world_node_count(Machine& machine, Surroundings& view, JSValueConst*) {
+  return JS_NewInt32(machine.context(), view.node_count());
 }
 
 Owned seen_anew(Machine& machine, const Node& node, NodeId id, CollectionCache* cache = nullptr) {
@@ -265,23 +246,28 @@ Owned seen_anew(Machine& machine, const Node& node, NodeId id, CollectionCache* 
   return object;
 }
 
-JSValue recent_steps(JSContext* context, JSValueConst, int, JSValueConst*, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* view = view_of(machine);
-  if (view == nullptr) return JS_EXCEPTION;
-  const std::optional<std::vector<RecentStep>> steps = view->recent_steps();
-  if (!steps) return throw_text(context, "only views can call world.recentSteps()");
-  Owned list = machine.own(JS_NewArray(context));
+JSValue recent_steps(Machine& machine, Surroundings& view, JSValueConst*) {
+  const std::optional<std::vector<RecentStep>> steps = view.recent_steps();
+  if (!steps) return throw_text(machine.context(), "only views can call world.recentSteps()");
+  Owned list = machine.own(JS_NewArray(machine.context()));
   if (list.failed()) return JS_EXCEPTION;
   for (const RecentStep& step : *steps) {
     Owned state = seen_anew(machine, step.state, step.node);
     if (state.failed()) return JS_EXCEPTION;
     const JSValue one = machine.values().record(
-        {{"event", JS_NewInt64(context, step.event)}, {"state", state.release()}});
-    if (JS_IsException(one) != 0 || quickjs_append(context, list.get(), one) < 0)
+        {{"event", JS_NewInt64(machine.context(), step.event)}, {"state", state.release()}});
+    if (JS_IsException(one) != 0 || quickjs_append(machine.context(), list.get(), one) < 0)
       return JS_EXCEPTION;
   }
   return list.release();
+}
+
+JSValue condition_of(Machine& machine, Surroundings& view, JSValueConst* given) {
+  const PackedValues::Number* number = PackedValues::number_of(given[0]);
+  if (number == nullptr) return JS_EXCEPTION;
+  const NodeId id{static_cast<std::int32_t>(number->number)};
+  machine.accesses.note(Precondition::only_states_read);
+  return machine.text_value(enumerator_name_of(view.condition(id)));
 }
 
 Owned seen_again(Machine& machine, const Node& node, NodeId id) {
@@ -332,30 +318,21 @@ JSValue seen_operation(Machine& machine, const OperationRecord& record) {
   return seen;
 }
 
-JSValue condition_of(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
-  Machine& machine = Machine::of(context);
-  Surroundings* view = view_of(machine);
-  const PackedValues::Number* number = PackedValues::number_of(given[0]);
-  if (view == nullptr || number == nullptr) return JS_EXCEPTION;
-  const NodeId id{static_cast<std::int32_t>(number->number)};
-  machine.accesses.note(Precondition::only_states_read);
-  return machine.text_value(enumerator_name_of(view->condition(id)));
-}
-
-void add_world(Machine& machine, JSValueConst behind) {
+void add_world(Machine& machine, JSValueConst native, JSValueConst behind) {
+  machine.add_function(native, "condition", 1, in_view<condition_of>);
   machine.world_object = machine.own(JS_NewObjectProto(machine.context(), behind));
   const JSValueConst world = machine.world_object.get();
-  machine.add_function(world, "all", 1, all_in_world);
-  machine.add_function(world, "first", 1, first_in_world);
-  machine.add_function(world, "node", 1, node);
-  machine.add_function(world, "facts", 1, facts);
-  machine.add_function(world, "neverTwo", 2, never_two);
-  machine.add_function(world, "messages", 1, messages);
-  machine.add_function(world, "recentSteps", 0, recent_steps);
-  machine.add_getter(world, "history", of_world, static_cast<int>(WorldMember::history));
-  machine.add_getter(world, "now", of_world, static_cast<int>(WorldMember::now));
-  machine.add_getter(world, "parameters", of_world, static_cast<int>(WorldMember::parameters));
-  machine.add_getter(world, "nodeCount", of_world, static_cast<int>(WorldMember::node_count));
+  machine.add_function(world, "all", 1, in_view<all_in_world>);
+  machine.add_function(world, "first", 1, in_view<first_in_world>);
+  machine.add_function(world, "node", 1, in_view<node>);
+  machine.add_function(world, "facts", 1, in_view<facts>);
+  machine.add_function(world, "neverTwo", 2, in_view<never_two>);
+  machine.add_function(world, "messages", 1, in_view<messages>);
+  machine.add_function(world, "recentSteps", 0, in_view<recent_steps>);
+  machine.add_getter(world, "history", in_view<history>);
+  machine.add_getter(world, "now", in_view<world_now>);
+  machine.add_getter(world, "parameters", in_view<world_parameters>);
+  machine.add_getter(world, "nodeCount", in_view<world_node_count>);
 }
 
 }  // namespace netsplit::script

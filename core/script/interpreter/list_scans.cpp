@@ -15,7 +15,7 @@ namespace {
 
 // Returns nothing, with an exception, unless the value is an array within the limit on steps.
 std::optional<std::uint32_t> scanned_length(JSContext* context, JSValueConst list) {
-  if (JS_IsObject(list) == 0 || quickjs_kind(list) != QUICKJS_ARRAY) {
+  if (quickjs_kind(list) != QUICKJS_ARRAY) {
     throw_text(context, "expected an array");
     return std::nullopt;
   }
@@ -109,7 +109,7 @@ std::optional<std::uint64_t> hash_of_primitive(JSContext* context, JSValueConst 
 
 JSValue first_not_once(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
   for (const JSValueConst list : {given[0], given[1]})
-    if (JS_IsObject(list) != 0 && quickjs_kind(list) == QUICKJS_PROXY) return JS_UNDEFINED;
+    if (quickjs_kind(list) == QUICKJS_PROXY) return JS_UNDEFINED;
   const std::optional<std::uint32_t> wanted = scanned_length(context, given[0]);
   const std::optional<std::uint32_t> length = wanted ? scanned_length(context, given[1]) : wanted;
   if (!length) return JS_EXCEPTION;

@@ -663,7 +663,7 @@ bool PackedValues::write_log(JSValueConst value, const Place& place, std::string
                              int depth) {
   const JSValueConst entries = quickjs_own(value, entries_);
   const Number* gone = number_of(quickjs_own(value, dropped_));
-  if (gone == nullptr || !JS_IsObject(entries) || quickjs_kind(entries) != QUICKJS_ARRAY)
+  if (gone == nullptr || quickjs_kind(entries) != QUICKJS_ARRAY)
     return refuse(place,
                   "a log whose entries are not an array: change a log only through its methods");
   add_kind(bytes, PackedKind::log);

@@ -239,8 +239,9 @@ static void report_mistake(JSContext* ctx, JSValueConst thrown) {
   JS_FreeAtom(ctx, word);
 }
 
-QuickjsKind quickjs_kind(JSValueConst object) {
-  switch (JS_VALUE_GET_OBJ(object)->class_id) {
+QuickjsKind quickjs_kind(JSValueConst value) {
+  if (!JS_IsObject(value)) return QUICKJS_OTHER;
+  switch (JS_VALUE_GET_OBJ(value)->class_id) {
     case JS_CLASS_OBJECT:
       return QUICKJS_OBJECT;
     case JS_CLASS_ARRAY:

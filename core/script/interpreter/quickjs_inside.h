@@ -18,12 +18,11 @@ typedef enum {
   QUICKJS_FUNCTION,
   QUICKJS_PROXY,
   QUICKJS_PROMISE,
-  QUICKJS_OTHER,
+  QUICKJS_OTHER, /* also any value that is no object */
 } QuickjsKind;
 
-/* Requires: an object. */
-QuickjsKind quickjs_kind(JSValueConst object);
-/* Its prototype's address, to compare; null for none. */
+QuickjsKind quickjs_kind(JSValueConst value);
+/* An object's prototype, as an address to compare; null for none. */
 const void* quickjs_prototype(JSValueConst object);
 
 /* Whether the object can change and has more than one reference. */

@@ -240,7 +240,7 @@ JSValue quickjs_restore(JSContext* ctx, const QuickjsHeap* heap, JSValueConst sn
   Snapshot s = {.restoring = TRUE, .leaves = snapshot};
   JSValue root = JS_UNDEFINED;
   begin_snapshot(&s, ctx, heap, self);
-  const BOOL is_array = JS_IsObject(snapshot) && quickjs_kind(snapshot) == QUICKJS_ARRAY;
+  const BOOL is_array = quickjs_kind(snapshot) == QUICKJS_ARRAY;
   const JSValueConst text = is_array ? quickjs_element(snapshot, 0) : JS_UNDEFINED;
   if (JS_VALUE_GET_TAG(text) == JS_TAG_STRING) {
     s.in = JS_VALUE_GET_STRING(text)->u.str8;
