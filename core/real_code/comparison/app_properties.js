@@ -6,7 +6,6 @@ import {
   accepting_option,
   is_listed,
   reference_run,
-  remarks,
   rules_of,
 } from 'netsplit/parts/outcomes.js';
 import { is_response, run_of } from './app_outcome.js';
@@ -98,10 +97,10 @@ const check_reference = (targets, has_users, requests, ignore, { has_masks, read
   ];
   return {
     notes: [
-      ...idle.map((text) => [remarks.no_effect, text]),
+      ...idle.map((text) => ['no_effect', text]),
       ...responses
         .flatMap(({ _report }) => _report.assumptions)
-        .map((text) => [remarks.assumption, text]),
+        .map((text) => ['assumption', text]),
     ],
     draws: responses.some(({ _draws }) => _draws),
     calls: responses.map(({ _report }) => _report.calls ?? 0),
@@ -193,7 +192,7 @@ export const app_properties = (name, causes, accepted, project) => {
       );
     }
     netsplitHost.remark(
-      process === 'fresh' ? remarks.fresh_process : remarks.long_lived_process,
+      process === 'fresh' ? 'fresh_process' : 'long_lived_process',
       String(irregularities),
     );
     const history = {
@@ -226,7 +225,7 @@ export const app_properties = (name, causes, accepted, project) => {
       `events about different objects may be applied in any order, which changes ${places.join(', ')} ` +
       '(if their order matters, give them the same field about)';
     for (const text of [...assumptions, ...(places.length > 0 ? [any_order] : [])])
-      netsplitHost.remark(remarks.assumption, text);
+      netsplitHost.remark('assumption', text);
     for (const [kind, text] of notes) netsplitHost.remark(kind, text);
     const test = { ...plain, choosers, rules: { ...plain.rules, clock_lead_s } };
     const text = JSON.stringify([run, history, clock_lead_s]);
@@ -238,7 +237,7 @@ export const app_properties = (name, causes, accepted, project) => {
     if (!found.involved.map(listed).includes(cause)) return undefined;
     if (listed(found.cause) !== cause)
       return netsplitHost.remark(
-        remarks.masked_cause,
+        'masked_cause',
         cause.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
       );
     const retrieves =

@@ -1,6 +1,5 @@
 // The node for a real PostgreSQL. Its data and its sessions are hashes, and each of its steps is a
 // question to core/real_code/servers/postgres_steps.mjs. The node decides when a session continues.
-import { remarks } from 'netsplit/parts/outcomes.js';
 import { Part } from 'netsplit/parts/part.js';
 import { with_replaced_words } from '../comparison/app_outcome.js';
 import { ask, withhold_proof } from './recorded.js';
@@ -114,10 +113,7 @@ export class Postgres extends Part {
     );
     if (doubt) withhold_proof(doubt);
     if (is_deadlock)
-      netsplitHost.remark(
-        remarks.assumption,
-        'a request may fail with a deadlock, as some runs do',
-      );
+      netsplitHost.remark('assumption', 'a request may fail with a deadlock, as some runs do');
     this._state = state === data ? '' : state;
     this._sessions = named_sessions(sessions, names);
     this.disk.data = data;

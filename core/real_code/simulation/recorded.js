@@ -1,10 +1,9 @@
 // Asks the real programs of a project. Each answer is memoised, and a saved finding contains those
 // that its run needs; see core/script/interpreter/project_answers.h.
-import { remarks } from 'netsplit/parts/outcomes.js';
 
 /** @type {(program: "postgres" | "redis", question: object) => any} */
 export const ask = (program, question) =>
   JSON.parse(netsplitHost.ask(`${program} ${JSON.stringify(question)}`));
 
 /** @param {string} reason  why the search may miss runs that the real server can have */
-export const withhold_proof = (reason) => netsplitHost.remark(remarks.no_proof, reason);
+export const withhold_proof = (reason) => netsplitHost.remark('no_proof', reason);

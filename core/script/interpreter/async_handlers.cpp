@@ -4,6 +4,7 @@
 #include <array>
 #include <string>
 
+#include "core/base/names.h"
 #include "core/script/embedded_texts.h"
 #include "core/script/interpreter/calls.h"
 #include "core/script/interpreter/host_functions.h"
@@ -26,6 +27,14 @@ JSValue is_class(JSContext* context, JSValueConst, int, JSValueConst* given, int
   const bool is_constructor = JS_IsConstructor(context, given[0]) != 0;
   return JS_NewBool(context,
                     is_constructor && Machine::of(context).text(given[0]).starts_with("class"));
+}
+
+// The runtime passes numbers, because it observes each stage of every call.
+JSValue observation_kinds(JSContext* context) {
+  const JSValue kinds = JS_NewObject(context);
+  for (std::int32_t number = 0; const std::string_view name : enumerator_names<Observation::Kind>())
+    JS_SetPropertyStr(context, kinds, std::string(name).c_str(), JS_NewInt32(context, number++));
+  return kinds;
 }
 
 Observation::Kind observed_kind(JSValueConst value) {
@@ -99,6 +108,7 @@ bool AsyncHandlers::load_runtime(JSValueConst native, JSValueConst prelude) {
   machine_.add_function(native, "isClass", 1, is_class);
   machine_.add_function(native, "observeCall", 5, observe_call);
   machine_.add_function(native, "observeHelper", 2, observe_helper);
+  JS_SetPropertyStr(machine_.context(), native, "observed", observation_kinds(machine_.context()));
   add_host_functions(machine_);
   prelude_ = machine_.own(JS_DupValue(machine_.context(), prelude));
   std::array given{native, prelude, machine_.context_object.get(), machine_.world_object.get()};

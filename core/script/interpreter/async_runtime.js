@@ -27,17 +27,12 @@
   const backoff_factor_max = 16;
   // The hidden field "_#wait" marks the events that end a wait, and says how to read them.
   const ending = { timer: 0, nothing: 1, value: 2, record: 3, failure: 4 };
-  // These are the numbers of Observation::Kind in core/search/threads/probe.h.
-  const observed = {
-    sent: 0, handled: 1, responded: 2, late: 3, succeeded: 4, refused: 5, timed_out: 6,
-    awaited: 7, met: 8, created: 9, nothing: 10, something: 11, default_timeout: 12,
-    delay_ended: 13,
-  };
+  const { observed } = native;
 
   /** @type {typeof noteSelector} */
   const note_selector = (name, has_data) => {
-    if (has_data === undefined) native.observeHelper(observed.created, name);
-    else native.observeHelper(has_data ? observed.something : observed.nothing, name);
+    if (has_data === undefined) native.observeHelper(observed.helper_created, name);
+    else native.observeHelper(observed[has_data ? "selected_something" : "selected_nothing"], name);
   };
 
   /** @type {typeof noteMistake} */
@@ -181,9 +176,10 @@
     const number = prelude.send_request(ctx, to, message, request, "_#call");
     const slot = free_slot(to);
     const ticket = { "_#call": number, "_#callee": to, "_#slot": slot, to, request: message };
-    native.observeCall(observed.sent, to, number, message, /** @type {Fields} */ (request)["_#at"]);
+    native.observeCall(observed.call_sent, to, number, message,
+      /** @type {Fields} */ (request)["_#at"]);
     ctx.after(timeout, "timeout", timeout_fields(ticket));
-    if (stated === undefined) native.observeCall(observed.default_timeout, to, number);
+    if (stated === undefined) native.observeCall(observed.default_timeout_used, to, number);
     return wait_for({ ticket }, true);
   };
 
@@ -260,7 +256,7 @@
   /** @type {Context["until"]} */
   const until = (condition) => {
     if (typeof condition !== "function") say("ctx.until needs a function: () => !this.busy");
-    native.observeCall(observed.awaited, ctx.self, 0);
+    native.observeCall(observed.condition_awaited, ctx.self, 0);
     return wait_for({ condition });
   };
 
@@ -271,7 +267,8 @@
   const wake = () => {
     const index = waits().findIndex(is_met);
     if (index < 0) return false;
-    native.observeCall(observed.met, ctx.self, index - waits().findIndex((wait) => !wait.ticket));
+    const number = index - waits().findIndex((wait) => !wait.ticket);
+    native.observeCall(observed.condition_met, ctx.self, number);
     waits().splice(index, 1)[0].resolve();
     return true;
   };
@@ -284,16 +281,16 @@
     const index = waits().findIndex(({ ticket }) => ticket && (kind === ending.timer
       ? ticket["_#slot"] === slot && ticket.to === fields.to
       : ticket["_#call"] === number && ticket.to === callee));
-    if (index < 0) return native.observeCall(observed.late, callee, number);
+    if (index < 0) return native.observeCall(observed.late_response, callee, number);
     const { ticket = {}, resolve, reject } = waits().splice(oldest_due_timer(index), 1)[0];
     if (!reject) return resolve();
     if (kind === ending.timer || kind === ending.failure)
       native.frame().failed_call = ticket.request;
     if (kind === ending.timer) {
-      native.observeCall(observed.timed_out, ticket.to, ticket["_#call"]);
+      native.observeCall(observed.call_timed_out, ticket.to, ticket["_#call"]);
       return reject(new Failure("timeout", { unknown: true }));
     }
-    const outcome = kind === ending.failure ? observed.refused : observed.succeeded;
+    const outcome = kind === ending.failure ? observed.call_refused : observed.call_succeeded;
     native.observeCall(outcome, callee, number);
     ctx.cancel("timeout", timeout_fields(ticket));
     if (kind === ending.failure) return reject(new Failure(fields.code, fields));
@@ -404,7 +401,7 @@
     fields["_#callee"] = route[1];
     if (awaited) fields["_#wait"] = kind;
     ctx.send(route[0], message, fields);
-    native.observeCall(observed.responded, route[0], number);
+    native.observeCall(observed.response_sent, route[0], number);
   };
 
   /** @type {(ticket: Fields, value: unknown) => void} */
@@ -455,7 +452,7 @@
     if (!awaited && !native.isAsync(handler)) return undefined;
     const number = awaited ? "_#call" : "call";
     const ticket = { "_#call": content[number], "_#route": content["_#route"], awaited };
-    native.observeCall(observed.handled, content["_#route"][0], content[number]);
+    native.observeCall(observed.request_handled, content["_#route"][0], content[number]);
     delete content[number];
     delete content["_#route"];
     return ticket;

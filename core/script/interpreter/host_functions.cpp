@@ -1,9 +1,11 @@
 #include "core/script/interpreter/host_functions.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "core/base/names.h"
 #include "core/script/interpreter/interpreter_machine.h"
 #include "core/script/interpreter/list_scans.h"
 #include "core/script/interpreter/process.h"
@@ -71,9 +73,11 @@ JSValue remembered(JSContext* context, JSValueConst, int, JSValueConst* given, i
 
 JSValue note_remark(JSContext* context, JSValueConst, int, JSValueConst* given, int) {
   Machine& machine = Machine::of(context);
-  Observation remark{Observation::Kind::remark, nobody, 0, 0, machine.text(given[1])};
-  JS_ToInt64(context, &remark.number, given[0]);
-  machine.mistakes.observe(remark);
+  const auto kinds = enumerator_names<Remark>();
+  const auto kind = std::find(kinds.begin(), kinds.end(), machine.text(given[0]));
+  if (kind == kinds.end()) return throw_text(context, "there is no such kind of remark");
+  machine.mistakes.observe(
+      {Observation::Kind::remark, nobody, kind - kinds.begin(), 0, machine.text(given[1])});
   return JS_UNDEFINED;
 }
 

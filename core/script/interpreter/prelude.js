@@ -23,9 +23,10 @@
  * @property {() => number | undefined} hiddenDate  see hidden_numbers.cpp
  * @property {() => Frame & CallTables} frame  throws if no handler is running
  * @property {(value: unknown, name: string) => any} copy  a deep copy of serializable data
- * @property {(time: Duration) => number} microseconds  these five only in a script with async
+ * @property {(time: Duration) => number} microseconds  these six only in a script with async
  * @property {(value: unknown) => boolean} isAsync
  * @property {(value: unknown) => boolean} isClass
+ * @property {Record<string, number>} observed  the numbers of Observation::Kind, by name
  * @property {(kind: number, peer: unknown, call: number, request?: string, offset?: number) => void}
  *   observeCall
  * @property {(kind: number, selector: string) => void} observeHelper

@@ -9,7 +9,6 @@ const irregular = "10%";  // the rate of each enabled irregularity in a random r
 const irregular_delay = "1s";
 const webhook_retry = "30s";
 const key_length_max = 255;
-const reused_key_remark = 5;  // the number of a Remark in core/search/threads/probe.h
 const stripe = checked.warnOnly("Stripe would reject this");
 const unusable = checked.warnOnly("A request that needs this option fails");
 const getters = new Map([["charge", "charged"], ["refund", "refunded"], ["send", "sent"]]);
@@ -144,7 +143,7 @@ export class Api extends Part {
     const { processing } = this.options;
     const earlier = key === undefined ? undefined : this.disk._keys.get(key);
     if (earlier && !equal(earlier.request, request)) {
-      netsplitHost.remark(reused_key_remark, ctx.self.name);
+      netsplitHost.remark("reused_key", ctx.self.name);
       throw new Failure("key reused");
     }
     if (earlier && !earlier.response) throw new Failure("conflict", { unknown: true });

@@ -9,9 +9,6 @@ import { late_s } from "./generated_values.js";
 /** @typedef {number[][]} Requests  of a reference run; each is the number of a node, and a value */
 /** @typedef {{ ignore?: string[], mayRepeat?: string[] }} Accepted */
 
-// These are the numbers of Remark in core/search/threads/probe.h.
-export const remarks = { masked_cause: 0, no_effect: 1, fresh_process: 2, long_lived_process: 3, assumption: 4, no_proof: 6 };
-
 // A name stands for a call if it ends with "()", and otherwise also for all that follows it after a
 // dot: the columns of a table, or the calls of a module. A host or a path stands for its requests.
 /** @type {(names: string[], place: string) => boolean} */

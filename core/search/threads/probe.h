@@ -23,7 +23,7 @@ enum class Precondition : std::uint8_t {
   plain_schedule,  // it has only requests, and no link is FIFO
 };
 
-// parts/outcomes.js and parts/api.js use these numbers.
+// Scripts pass these names to netsplitHost.remark.
 enum class Remark : std::uint8_t {
   masked_cause,   // another cause has a difference in a run that the named property is about
   no_effect,      // the text names a request, and the lookup that found no row
@@ -35,7 +35,7 @@ enum class Remark : std::uint8_t {
 };
 
 struct Observation {
-  // async_runtime.js uses the numbers of the kinds up to `delay_ended`.
+  // async_runtime.js uses the names of the kinds up to `delay_ended`.
   enum class Kind : std::uint8_t {
     // The stages of an awaited call. `peer` is the other node, and `number` the call's number.
     call_sent,  // `text` is the request's name
