@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "core/base/spelling.h"
+
 namespace netsplit {
 namespace {
 
@@ -20,18 +22,6 @@ bool is_in_word_at(std::string_view text, std::size_t at) {
   return is_ascii_word_letter(text[at]) || is_lead(at) || (at > 0 && is_lead(at - 1));
 }
 
-// Keeps the length in bytes.
-std::string in_lower_case(std::string_view text) {
-  std::string lower(text);
-  for (std::size_t i = 0; i < lower.size(); ++i) {
-    const auto byte = static_cast<unsigned char>(lower[i]);
-    const bool accented = i > 0 && static_cast<unsigned char>(lower[i - 1]) == latin_lead_byte;
-    if (accented ? byte < 0x9F : byte >= 'A' && byte <= 'Z')
-      lower[i] = static_cast<char>(byte + 0x20);
-  }
-  return lower;
-}
-
 }  // namespace
 
 const GlossaryEntry* find_term(std::string_view term) {
@@ -42,9 +32,9 @@ const GlossaryEntry* find_term(std::string_view term) {
 }
 
 std::optional<TextRange> find_mention(std::string_view text, const GlossaryEntry& entry) {
-  const std::string lower = in_lower_case(text);
+  const std::string lower = lower_case(text);
   const std::string spellings =
-      in_lower_case(std::string(entry.term) + "|" + std::string(entry.forms));
+      lower_case(std::string(entry.term) + "|" + std::string(entry.forms));
   std::optional<TextRange> first;
   for (std::string_view rest = spellings; !rest.empty();) {
     const std::string_view form = rest.substr(0, rest.find('|'));

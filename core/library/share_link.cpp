@@ -326,10 +326,7 @@ Result<ShareLink> read_link(const Json& json) {
   if (const auto at = root.find("steps")) link.hash_steps = at->integer(0, INT64_MAX);
   read_marks(root, link);
   if (const auto at = root.find("unfinished")) link.unfinished = at->flag();
-  if (const auto at = root.find("compared")) {
-    for (const JsonCursor& one : at->items(compared_runs_max))
-      link.compared.push_back(one.text(200));
-  }
+  if (const auto at = root.find("compared")) link.compared = at->texts(compared_runs_max, 200);
   if (const auto at = root.find("view")) {
     for (const auto& [key, value] : at->members())
       link.view[key] = value.text(share_link_encoded_max);

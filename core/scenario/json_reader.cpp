@@ -11,7 +11,7 @@ Phrase shown(const Json& json) {
   if (json.is_string()) return quoted_phrase(*json.get_ptr<const std::string*>());
   if (json.is_object()) return phrase("an object");
   if (json.is_array()) return phrase("a list");
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return compact_json(json);
 }
 
 // What a word processor or a habit from JavaScript has put at the start of `rest`; else empty.
@@ -289,9 +289,7 @@ std::string JsonCursor::text(std::size_t bytes_max, bool lines) const {
 }
 
 std::vector<std::string> JsonCursor::texts(std::size_t count_max, std::size_t bytes_max) const {
-  std::vector<std::string> all;
-  for (const JsonCursor& item : items(count_max)) all.push_back(item.text(bytes_max));
-  return all;
+  return list(count_max, [&](const JsonCursor& item) { return item.text(bytes_max); });
 }
 
 std::string JsonCursor::id() const {

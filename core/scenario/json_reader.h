@@ -62,6 +62,16 @@ class JsonCursor {
   // A member that must be there.
   std::optional<JsonCursor> require(const char* key) const;
   std::vector<JsonCursor> items(std::size_t count_max) const;
+  // The results of `read(item, context...)` for the items of a list, up to the first fault.
+  template <class Read, class... Context>
+  auto list(std::size_t count_max, Read read, Context&&... context) const {
+    std::vector<decltype(read(*this, context...))> values;
+    for (const JsonCursor& item : items(count_max)) {
+      values.push_back(read(item, context...));
+      if (failed()) break;
+    }
+    return values;
+  }
   std::vector<std::pair<std::string, JsonCursor>> members() const;
 
   // One line of text; with `lines` it may hold line breaks.

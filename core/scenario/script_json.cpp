@@ -159,9 +159,7 @@ void read_named(const JsonCursor& line, const JsonCursor& at, SetupNames& names,
   if (at.failed()) return;
   // A script's timer holds whatever it was set with.
   if (names.protocol.name == script_protocol) return read_arguments(line, nullptr, input);
-  for (const TimerInfo& timer : names.protocol.timers) {
-    if (timer.name == input.name) read_arguments(line, &timer.arguments, input);
-  }
+  read_arguments(line, &find_named(names.protocol.timers, input.name)->arguments, input);
 }
 
 void read_target(const JsonCursor& line, const JsonCursor& at, SetupNames& names,
@@ -192,14 +190,11 @@ void read_target(const JsonCursor& line, const JsonCursor& at, SetupNames& names
   }
 }
 
+// Requires: the line has only keys that its action takes.
 void read_manner(const JsonCursor& line, const SetupNames& names, const ActionForm& form,
                  Input& input) {
-  if (takes(form, "one_way")) {
-    if (const auto one_way = line.find("one_way")) input.one_way = one_way->flag();
-  }
-  if (takes(form, "in_order")) {
-    if (const auto in_order = line.find("in_order")) input.in_order = in_order->flag();
-  }
+  if (const auto one_way = line.find("one_way")) input.one_way = one_way->flag();
+  if (const auto in_order = line.find("in_order")) input.in_order = in_order->flag();
   if (takes(form, "by")) {
     const bool is_delay = input.action == Action::delay;
     if (const auto by = line.require("by")) {
@@ -207,17 +202,11 @@ void read_manner(const JsonCursor& line, const SetupNames& names, const ActionFo
           is_delay ? by->duration(0, delay_max_us) : by->duration(-step_max_us, step_max_us);
     }
   }
-  if (takes(form, "after")) {
-    if (const auto after = line.find("after")) input.duration_us = after->duration(1, delay_max_us);
-  }
-  if (takes(form, "latency")) {
-    if (const auto latency = line.find("latency"))
-      input.duration_us = latency->duration(1, delay_max_us);
-  }
-  if (takes(form, "immediate")) {
-    const auto immediate = line.find("immediate");
-    if (immediate && immediate->flag()) input = made_immediate(std::move(input));
-  }
+  if (const auto after = line.find("after")) input.duration_us = after->duration(1, delay_max_us);
+  if (const auto latency = line.find("latency"))
+    input.duration_us = latency->duration(1, delay_max_us);
+  const auto immediate = line.find("immediate");
+  if (immediate && immediate->flag()) input = made_immediate(std::move(input));
   if (takes(form, "ppm")) {
     const bool is_drift = input.action == Action::clock_drift;
     if (const auto ppm = line.require("ppm")) {
@@ -429,9 +418,7 @@ const RequestInfo* find_request(const JsonCursor& line, const JsonCursor& at,
                                 const std::vector<NodeId>& nodes, const SetupNames& names) {
   const std::string name = at.name_among(phrase("request"), names_of(names.protocol.requests));
   if (at.failed()) return nullptr;
-  const auto& requests = names.protocol.requests;
-  const RequestInfo& info = *std::find_if(requests.begin(), requests.end(),
-                                          [&](const auto& one) { return one.name == name; });
+  const RequestInfo& info = *find_named(names.protocol.requests, name);
   for (const NodeId node : nodes) {
     const std::string& role = names.setup.nodes[names.nodes.group_of(node)].role;
     const auto& roles = info.roles;
@@ -445,11 +432,7 @@ const RequestInfo* find_request(const JsonCursor& line, const JsonCursor& at,
 }
 
 std::vector<Input> read_script(const JsonCursor& at, SetupNames& names) {
-  std::vector<Input> script;
-  for (const JsonCursor& line : at.items(script_lines_max)) {
-    script.push_back(read_input(line, names, timing_of(names)));
-    if (at.failed()) return script;
-  }
+  std::vector<Input> script = at.list(script_lines_max, read_input, names, timing_of(names));
   std::stable_sort(script.begin(), script.end(),
                    [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
   return script;

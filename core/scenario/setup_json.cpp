@@ -116,15 +116,12 @@ Json parameter_json(const ParameterInfo& info, std::int64_t value) {
 std::vector<std::pair<std::string, std::int64_t>> read_parameters(const JsonCursor& at,
                                                                   const ProtocolInfo& protocol) {
   std::vector<std::pair<std::string, std::int64_t>> parameters;
-  const std::vector<std::string> known = names_of(protocol.parameters);
   for (const auto& [name, value] : at.members()) {
-    const auto found = std::find(known.begin(), known.end(), name);
-    if (found == known.end()) {
-      at.fail(unknown_name(phrase("parameter"), name, known));
-      break;
-    }
-    const auto index = static_cast<std::size_t>(found - known.begin());
-    parameters.emplace_back(name, read_parameter(value, protocol.parameters[index]));
+    if (const ParameterInfo* info = find_named(protocol.parameters, name))
+      parameters.emplace_back(name, read_parameter(value, *info));
+    else
+      at.fail(unknown_name(phrase("parameter"), name, names_of(protocol.parameters)));
+    if (at.failed()) break;
   }
   normalise_parameters(parameters, protocol);
   return parameters;
@@ -146,21 +143,15 @@ Json parameters_json(const std::vector<std::pair<std::string, std::int64_t>>& pa
   auto normal = parameters;
   normalise_parameters(normal, protocol);
   Json json = Json::object();
-  for (const ParameterInfo& info : protocol.parameters) {
-    for (const auto& [name, value] : normal) {
-      if (name == info.name) json[name] = parameter_json(info, value);
-    }
-  }
+  for (const auto& [name, value] : normal)
+    json[name] = parameter_json(*find_named(protocol.parameters, name), value);
   return json;
 }
 
 std::vector<NodeGroup> read_nodes(const JsonCursor& at, const ProtocolInfo& protocol) {
-  const std::vector<std::string> roles = names_of(protocol.roles);
-  std::vector<NodeGroup> groups;
-  for (const JsonCursor& item : at.items(node_groups_max)) {
-    groups.push_back(read_node_group(item, roles));
-    if (at.failed()) return groups;
-  }
+  std::vector<NodeGroup> groups =
+      at.list(node_groups_max, read_node_group, names_of(protocol.roles));
+  if (at.failed()) return groups;
   if (groups.empty()) at.fail(phrase("expected at least one node"));
   const Status distinct = NodeIndex::check(groups);
   if (!distinct) at.fail(distinct.error_phrase());

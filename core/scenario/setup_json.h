@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/run/session.h"
@@ -29,6 +30,15 @@ std::vector<std::string> names_of(const std::vector<Info>& infos) {
   std::vector<std::string> names;
   for (const Info& info : infos) names.emplace_back(info.name);
   return names;
+}
+
+// Null if there is none of that name.
+template <class Info>
+const Info* find_named(const std::vector<Info>& infos, std::string_view name) {
+  for (const Info& info : infos) {
+    if (info.name == name) return &info;
+  }
+  return nullptr;
 }
 
 std::int64_t read_parameter(const JsonCursor& at, const ParameterInfo& info);

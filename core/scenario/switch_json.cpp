@@ -59,8 +59,7 @@ void read_switch(const JsonCursor& line, const JsonCursor& rate, const SetupName
     rate.fail("this protocol has no requests, so it cannot have traffic");
   GeneratorSpec spec;
   if (const auto requests = line.find("requests")) {
-    for (const JsonCursor& item : requests->items(traffic_requests_max))
-      spec.requests.push_back(read_traffic_request(item, names));
+    spec.requests = requests->list(traffic_requests_max, read_traffic_request, names);
     if (spec.requests.empty()) requests->fail("expected at least one request");
   } else if (const auto model = line.find("fault_model")) {
     spec.faults = read_fault_model(*model, names);

@@ -90,8 +90,7 @@ RandomArgument read_random_argument(const std::string& name, const JsonCursor& a
   at.only_keys({"one_of", "between", "count_from"});
   if (at.json().size() != 1) at.fail(R"(expected one of "one_of", "between" and "count_from")");
   if (const auto values = at.find("one_of")) {
-    for (const JsonCursor& value : values->items(random_values_max))
-      argument.values.push_back(read_plain(value));
+    argument.values = values->list(random_values_max, read_plain);
     if (argument.values.empty()) values->fail("expected at least one value");
   } else if (const auto range = at.find("between")) {
     argument.kind = RandomArgument::Kind::range;

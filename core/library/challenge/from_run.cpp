@@ -124,7 +124,7 @@ Status fill_fix_it(const Scenario& scenario, const Session& run, Challenge& chal
       challenge.properties.emplace_back(state.name);
   }
   for (const ParameterInfo& info : run.protocol().parameters) {
-    const std::int64_t now = parameter_value(scenario.setup, std::string(info.name));
+    const std::int64_t now = setting_value(scenario.setup, info);
     std::vector<std::int64_t> values{now / 2, now, now * 2, now * 4};
     if (info.high - info.low < 8) {
       values.clear();

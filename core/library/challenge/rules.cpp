@@ -20,13 +20,6 @@ constexpr std::string_view polling_measure = "sent_with_next_poll";
 
 const ProtocolInfo& protocol_info(const Setup& setup) { return *protocol_of(setup).value().info; }
 
-template <class Named>
-const Named* find_named(const std::vector<Named>& all, std::string_view name) {
-  const auto at =
-      std::find_if(all.begin(), all.end(), [&](const Named& one) { return one.name == name; });
-  return at == all.end() ? nullptr : &*at;
-}
-
 Error unknown_at_key(const char* key, const std::string& name,
                      const std::vector<std::string>& known) {
   return Error{std::string("challenge.") + key + ": " + in_quotes(name) + " is unknown; " +
@@ -82,9 +75,9 @@ Status validate_fix(const Scenario& scenario, const Session& session) {
 Phrase forbidden_parameter(const Scenario& reference, const Setup& attempt) {
   for (const ParameterInfo& info : protocol_info(reference.setup).parameters) {
     const std::string name(info.name);
-    const std::int64_t value = parameter_value(attempt, name);
+    const std::int64_t value = setting_value(attempt, info);
     const AllowedParameter* allowed = find_named(reference.challenge->parameters, name);
-    if (value == parameter_value(reference.setup, name) ||
+    if (value == setting_value(reference.setup, info) ||
         (allowed != nullptr &&
          std::find(allowed->values.begin(), allowed->values.end(), value) != allowed->values.end()))
       continue;
@@ -168,11 +161,11 @@ void measure_cost(const Scenario& reference, const Session& session, const Trace
     result.score = sent_with_next_poll(session.setup(), control);
     result.was_stopped = result.was_stopped || control.should_stop();
   } else {
-    const Unit unit = find_named(session.protocol().parameters, cost.measure)->unit;
+    const ParameterInfo& info = *find_named(session.protocol().parameters, cost.measure);
     result.cost_is_parameter = true;
-    result.score = parameter_value(session.setup(), cost.measure);
-    if (unit == Unit::time) result.unit = MeterUnit::time_us;
-    if (unit == Unit::ppm) result.unit = MeterUnit::ppm;
+    result.score = setting_value(session.setup(), info);
+    if (info.unit == Unit::time) result.unit = MeterUnit::time_us;
+    if (info.unit == Unit::ppm) result.unit = MeterUnit::ppm;
   }
   const std::vector<Input>& schedule = reference.setup.script;
   std::int64_t requests = 0;
@@ -349,13 +342,6 @@ Phrase score_text(ChallengeKind kind, MeterUnit unit, std::int64_t score) {
   const auto count = static_cast<std::uint64_t>(score);
   if (kind == ChallengeKind::interview) return plural(count, "{} step", "{} steps");
   return plural(count, "{} move", "{} moves");
-}
-
-std::int64_t parameter_value(const Setup& setup, const std::string& name) {
-  for (const auto& [changed, value] : setup.parameters) {
-    if (changed == name) return value;
-  }
-  return find_named(protocol_info(setup).parameters, name)->usual;
 }
 
 void set_parameter_value(Setup& setup, const std::string& name, std::int64_t value) {

@@ -73,7 +73,6 @@ std::optional<std::int64_t> par_of(const Scenario& reference);
 Phrase score_text(ChallengeKind kind, MeterUnit unit, std::int64_t score);
 
 // Requires: the setup's protocol has the parameter.
-std::int64_t parameter_value(const Setup& setup, const std::string& name);
 void set_parameter_value(Setup& setup, const std::string& name, std::int64_t value);
 
 }  // namespace netsplit::challenge

@@ -70,8 +70,7 @@ std::vector<AllowedMove> read_allowed_moves(const JsonCursor& at, SetupNames& na
 
 // Requires: the protocol has the parameter.
 const ParameterInfo& parameter_named(const std::string& name, const SetupNames& names) {
-  const auto& all = names.protocol.parameters;
-  return *std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.name == name; });
+  return *find_named(names.protocol.parameters, name);
 }
 
 std::vector<std::pair<std::string, JsonCursor>> parameter_members(const JsonCursor& at,
@@ -84,11 +83,9 @@ std::vector<std::pair<std::string, JsonCursor>> parameter_members(const JsonCurs
 std::vector<AllowedParameter> read_allowed_parameters(const JsonCursor& at,
                                                       const SetupNames& names) {
   std::vector<AllowedParameter> parameters;
-  for (const auto& [name, list] : parameter_members(at, names)) {
-    AllowedParameter& parameter = parameters.emplace_back(AllowedParameter{name, {}});
-    for (const JsonCursor& value : list.items(32))
-      parameter.values.push_back(read_parameter(value, parameter_named(name, names)));
-    if (parameter.values.size() < 2) list.fail("expected a list of at least two values");
+  for (const auto& [name, values] : parameter_members(at, names)) {
+    parameters.push_back({name, values.list(32, read_parameter, parameter_named(name, names))});
+    if (parameters.back().values.size() < 2) values.fail("expected a list of at least two values");
   }
   return parameters;
 }
@@ -227,10 +224,8 @@ Challenge read_challenge(const JsonCursor& at, SetupNames& names) {
     challenge.parameters = read_allowed_parameters(*parameters, names);
   if (const auto cost = breaks ? std::nullopt : at.require("cost"))
     challenge.cost = read_cost_limit(*cost);
-  if (const auto workloads = at.find("workloads")) {
-    for (const JsonCursor& workload : workloads->items(workloads_max))
-      challenge.workloads.push_back(read_grading_workload(workload, names));
-  }
+  if (const auto workloads = at.find("workloads"))
+    challenge.workloads = workloads->list(workloads_max, read_grading_workload, names);
   if (const auto timed = at.find("timed")) challenge.timed = timed->flag();
   if (const auto hints = at.find("hints")) challenge.hints = hints->texts(8, text_bytes_max);
   if (const auto text = at.find("explanation"))

@@ -41,10 +41,9 @@ std::string required_id(const JsonCursor& at) {
 
 template <class Read>
 auto list_under(const JsonCursor& at, const char* key, std::size_t count_max, Read read) {
-  std::vector<decltype(read(at))> list;
   const auto found = at.require(key);
-  if (!found) return list;
-  for (const JsonCursor& item : found->items(count_max)) list.push_back(read(item));
+  if (!found) return std::vector<decltype(read(at))>();
+  auto list = found->list(count_max, read);
   if (list.empty()) found->fail("expected a list with at least one entry");
   return list;
 }

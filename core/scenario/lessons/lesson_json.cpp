@@ -2,7 +2,6 @@
 // line of the script without its time.
 #include "core/scenario/lessons/lesson_json.h"
 
-#include <algorithm>
 #include <array>
 
 #include "core/base/error_text.h"
@@ -27,9 +26,6 @@ PropertyStatus read_standing(const JsonCursor& at) {
 
 // What an event of the kind may be labelled with; empty: it has no label.
 std::vector<std::string> labels_of(EventKind kind, const ProtocolInfo& protocol) {
-  const auto enumerators = [](std::span<const std::string_view> all) {
-    return std::vector<std::string>(all.begin(), all.end());
-  };
   switch (kind) {
     case EventKind::send:
     case EventKind::deliver:
@@ -54,7 +50,7 @@ std::vector<std::string> labels_of(EventKind kind, const ProtocolInfo& protocol)
     case EventKind::network:
     case EventKind::tampered:
     case EventKind::no_effect:
-      return enumerators(enumerator_names<Action>());
+      return {enumerator_names<Action>().begin(), enumerator_names<Action>().end()};
     default:
       return {};
   }
@@ -95,8 +91,6 @@ Highlight read_panel_highlight(const JsonCursor& at, const JsonCursor& panel) {
 }
 
 Highlight read_highlight(const JsonCursor& at, const SetupNames& names) {
-  static const std::vector<std::string> keys = {"node",    "field", "link", "property",
-                                                "message", "panel", "view", "code"};
   using Kind = Highlight::Kind;
   if (!at.json().is_object()) return {Kind::node, read_node_name(at, names), {}, {}};
   if (const auto message = at.find("message")) return read_message_highlight(at, *message, names);
@@ -107,7 +101,7 @@ Highlight read_highlight(const JsonCursor& at, const SetupNames& names) {
     if (function.empty()) code->fail("expected the name of a function");
     return {Kind::panel, {}, {}, std::string(code_panel_prefix) + function};
   }
-  at.only_keys(keys);
+  at.only_keys({"node", "field", "link", "property", "message", "panel", "view", "code"});
   Highlight highlight;
   const std::size_t parts = at.json().size();
   if (const auto field = at.find("field")) {
@@ -200,9 +194,8 @@ const RevealForm* find_reveal_form(const JsonCursor& at) {
 }
 
 void read_messages(const JsonCursor& at, const SetupNames& names, Reveal& reveal) {
-  static const std::vector<std::string> keys = {"from", "to", "label"};
   if (at.json().is_string() && at.json() == "all") return;
-  at.only_keys(keys);
+  at.only_keys({"from", "to", "label"});
   if (const auto from = at.find("from")) reveal.node = read_node_name(*from, names);
   if (const auto to = at.find("to")) reveal.peer = read_node_name(*to, names);
   if (const auto label = at.find("label"))
@@ -318,10 +311,7 @@ Task read_task(const JsonCursor& at, SetupNames& names) {
   task.parameter = parameter->name_among(phrase("parameter"), names_of(infos));
   const auto value = at.require("value");
   if (at.failed()) return task;
-  const auto info = std::find_if(infos.begin(), infos.end(), [&](const ParameterInfo& one) {
-    return one.name == task.parameter;
-  });
-  task.value = read_parameter(*value, *info);
+  task.value = read_parameter(*value, *find_named(infos, task.parameter));
   return task;
 }
 
@@ -329,9 +319,8 @@ Json task_json(const Task& task, const SetupNames& names) {
   if (task.input) return action_json(*task.input, names);
   Json json = Json::object();
   json["parameter"] = task.parameter;
-  for (const ParameterInfo& info : names.protocol.parameters) {
-    if (info.name == task.parameter) json["value"] = parameter_json(info, task.value);
-  }
+  if (const ParameterInfo* info = find_named(names.protocol.parameters, task.parameter))
+    json["value"] = parameter_json(*info, task.value);
   return json;
 }
 
@@ -387,10 +376,8 @@ LessonStep read_lesson_step(const JsonCursor& at, SetupNames& names) {
   if (const auto when = at.find("when")) step.when = read_occurrence(*when, names);
   if (const auto title = at.require("title")) step.title = title->text(title_bytes_max);
   if (const auto text = at.require("text")) step.text = text->text(text_bytes_max, true);
-  if (const auto highlight = at.find("highlight")) {
-    for (const JsonCursor& item : highlight->items(list_max))
-      step.highlight.push_back(read_highlight(item, names));
-  }
+  if (const auto highlight = at.find("highlight"))
+    step.highlight = highlight->list(list_max, read_highlight, names);
   if (const auto question = at.find("question")) step.question = question->text(text_bytes_max);
   if (const auto answers = at.find("answers"))
     step.answers = answers->texts(list_max, title_bytes_max);
@@ -428,10 +415,7 @@ Json lesson_step_json(const LessonStep& step, const SetupNames& names) {
 }
 
 std::vector<LessonStep> read_lesson(const JsonCursor& at, SetupNames& names) {
-  std::vector<LessonStep> lesson;
-  for (const JsonCursor& step : at.items(lesson_steps_max))
-    lesson.push_back(read_lesson_step(step, names));
-  return lesson;
+  return at.list(lesson_steps_max, read_lesson_step, names);
 }
 
 Json lesson_json(const std::vector<LessonStep>& lesson, const SetupNames& names) {
@@ -507,10 +491,9 @@ Json lesson_detail_json(const LessonDetail& detail) {
 }
 
 std::vector<Staging> read_stagings(const JsonCursor& at, SetupNames& names) {
-  static const std::vector<std::string> keys = {"title", "at", "when", "then"};
   std::vector<Staging> stagings;
   for (const JsonCursor& item : at.items(list_max)) {
-    item.only_keys(keys);
+    item.only_keys({"title", "at", "when", "then"});
     Staging staging;
     if (const auto title = item.require("title")) staging.title = title->text(title_bytes_max);
     const auto when = item.find("when");
@@ -518,10 +501,8 @@ std::vector<Staging> read_stagings(const JsonCursor& at, SetupNames& names) {
     // With an occurrence the moment is where looking for it begins.
     const auto time = when ? item.find("at") : item.require("at");
     if (time) staging.at_us = time->duration(0, until_max_us);
-    if (const auto then = item.find("then")) {
-      for (const JsonCursor& line : then->items(list_max))
-        staging.then.push_back(read_action(line, names));
-    }
+    if (const auto then = item.find("then"))
+      staging.then = then->list(list_max, read_action, names);
     stagings.push_back(std::move(staging));
   }
   return stagings;

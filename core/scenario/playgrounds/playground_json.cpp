@@ -40,8 +40,7 @@ Knob read_knob(const JsonCursor& at, const SetupNames& names) {
   if (info == nullptr) return knob;
   if (const auto label = at.find("label")) knob.label = label->text(80);
   if (const auto values = at.find("values")) {
-    for (const JsonCursor& value : values->items(knob_values_max))
-      knob.values.push_back(read_parameter(value, *info));
+    knob.values = values->list(knob_values_max, read_parameter, *info);
     if (knob.values.size() < 2) values->fail("expected at least two values");
   }
   return knob;
@@ -77,10 +76,8 @@ Suggestion read_suggestion(const JsonCursor& at, SetupNames& names) {
     suggestion.strike = read_action_name(*strike, {Action::crash, Action::pause, Action::isolate});
     if (suggestion.when.empty()) strike->fail(R"("strike" needs "when", which selects the node)");
   }
-  if (const auto actions = at.find("then")) {
-    for (const JsonCursor& line : actions->items(suggested_actions_max))
-      suggestion.then.push_back(read_action(line, names));
-  }
+  if (const auto actions = at.find("then"))
+    suggestion.then = actions->list(suggested_actions_max, read_action, names);
   if (!suggestion.strike && suggestion.then.empty()) at.fail(R"(expected "strike" or "then")");
   if (const auto length = at.find("for")) suggestion.for_us = length->duration(1, until_max_us);
   return suggestion;
@@ -170,8 +167,7 @@ Remedy read_remedy(const JsonCursor& at, const SetupNames& names) {
     if (changes->members().empty()) changes->fail("expected at least one key of a scenario");
     remedy.changes = compact_json(changes->json());
   } else if (with->json().is_array() && !with->json().empty()) {
-    for (const JsonCursor& item : with->items(remedy_settings_max))
-      remedy.settings.push_back(read_settings(item, names));
+    remedy.settings = with->list(remedy_settings_max, read_settings, names, false);
   } else {
     remedy.settings.push_back(read_settings(*with, names));
   }
@@ -295,8 +291,7 @@ Goal read_goal(const JsonCursor& at, SetupNames& names, const Playground& playgr
       goal.after.push_back(read_goal_step(item, names, goal.after.empty()));
   }
   if (const auto unless = at.find("unless")) {
-    for (const JsonCursor& item : unless->items(goal_events_max))
-      goal.unless.push_back(read_occurrence(item, names));
+    goal.unless = unless->list(goal_events_max, read_occurrence, names);
     if (goal.after.empty()) unless->fail(R"("unless" needs "after")");
   }
   if (const auto meter = at.find("meter")) goal.meter = read_meter_range(*meter);
@@ -373,8 +368,7 @@ Storyline read_storyline(const JsonCursor& at, SetupNames& names, bool has_remed
     if (!actions) continue;
     if (storyline.moments.size() == 1 || moment.at_us <= before.at_us)
       item.fail(R"("then" needs a moment with an earlier time just before this one)");
-    for (const JsonCursor& line : actions->items(suggested_actions_max))
-      moment.then.push_back(read_action(line, names));
+    moment.then = actions->list(suggested_actions_max, read_action, names);
   }
   if (storyline.moments.size() < 2) moments->fail("expected at least two moments");
   return storyline;
@@ -402,21 +396,15 @@ Playground read_playground(const JsonCursor& at, SetupNames& names) {
                 "conclusion", "lesson", "storyline"});
   Playground playground;
   if (const auto start = at.find("start")) playground.start_us = start->duration(0, until_max_us);
-  if (const auto knobs = at.find("controls")) {
-    for (const JsonCursor& item : knobs->items(knobs_max))
-      playground.knobs.push_back(read_knob(item, names));
-  }
-  if (const auto suggestions = at.find("suggestions")) {
-    for (const JsonCursor& item : suggestions->items(suggestions_max))
-      playground.suggestions.push_back(read_suggestion(item, names));
-  }
+  if (const auto knobs = at.find("controls"))
+    playground.knobs = knobs->list(knobs_max, read_knob, names);
+  if (const auto suggestions = at.find("suggestions"))
+    playground.suggestions = suggestions->list(suggestions_max, read_suggestion, names);
   if (const auto exercise = at.find("exercise"))
     playground.exercise = read_exercise(*exercise, names);
   if (const auto remedy = at.find("remedy")) playground.remedy = read_remedy(*remedy, names);
-  if (const auto goals = at.find("goals")) {
-    for (const JsonCursor& item : goals->items(goals_max))
-      playground.goals.push_back(read_goal(item, names, playground));
-  }
+  if (const auto goals = at.find("goals"))
+    playground.goals = goals->list(goals_max, read_goal, names, playground);
   if (const auto storyline = at.find("storyline")) {
     playground.storyline = read_storyline(*storyline, names, playground.remedy.has_value());
     if (!playground.storyline->moments.empty())

@@ -1,14 +1,13 @@
 #include "core/script/engine/script_views.h"
 
-#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/names.h"
-#include "core/scenario/json_reader.h"
 #include "core/scenario/playgrounds/live_status.h"
+#include "core/scenario/setup_json.h"
 
 namespace netsplit::script {
 namespace {
@@ -170,10 +169,8 @@ void read_unsaved(const JsonCursor& at, const Session& session, viz::Views& view
   const auto given = at.require("role");
   if (!given) return;
   const std::string role = snake_case(given->text(view_text_max));
-  std::vector<std::string> roles;
-  for (const RoleInfo& one : session.protocol().roles) roles.push_back(one.name);
-  if (std::find(roles.begin(), roles.end(), role) == roles.end())
-    given->fail(unknown_name(phrase("role"), role, roles));
+  if (find_named(session.protocol().roles, role) == nullptr)
+    given->fail(unknown_name(phrase("role"), role, names_of(session.protocol().roles)));
   views.unsaved.push_back({role, snake_case(text_at(at, "unsaved"))});
 }
 
@@ -196,21 +193,15 @@ void read_stamps(const JsonCursor& at, const Session& session, viz::Views& views
   views.stamped_messages.emplace();
   views.stamps_form_cut = flag_at(at, "cut");
   for (const JsonCursor& stamp : items_at(at, "stamps")) {
-    static const std::vector<std::string> keys{"event", "clock"};
-    stamp.only_keys(keys);
+    stamp.only_keys({"event", "clock"});
     const auto event = stamp.require("event");
     const auto clock = stamp.require("clock");
     if (!event || !clock) return;
     views.stamps.push_back({event->integer(0, views.events - 1), read_timestamp(*clock, session)});
   }
-  std::vector<std::string> names;
-  for (const MessageInfo& message : session.protocol().messages) names.push_back(message.name);
-  for (const JsonCursor& message : items_at(at, "onMessages")) {
-    const std::string name = message.text(view_text_max);
-    if (std::find(names.begin(), names.end(), name) == names.end())
-      message.fail(unknown_name(phrase("message"), name, names));
-    views.stamped_messages->push_back(name);
-  }
+  const std::vector<std::string> names = names_of(session.protocol().messages);
+  for (const JsonCursor& message : items_at(at, "onMessages"))
+    views.stamped_messages->push_back(message.name_among(phrase("message"), names));
 }
 
 void read_view(const JsonCursor& at, const Session& session, viz::Views& views) {

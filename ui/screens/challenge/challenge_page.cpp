@@ -249,8 +249,7 @@ class ChallengeText {
     ChallengeParameter& row = page_.parameters.emplace_back();
     row.label = translated_name(info.name);
     row.sentence = translated(info.sentence);
-    const std::int64_t current =
-        challenge::parameter_value(workspace_.session().setup(), allowed.name);
+    const std::int64_t current = setting_value(workspace_.session().setup(), info);
     for (const std::int64_t value : allowed.values) {
       row.values.push_back(challenge_button(
           "set=" + allowed.name + "=" + format_parameter(info, value), value_label(info, value)));
@@ -420,8 +419,7 @@ class ChallengeText {
     }
     lines.emplace_back(translated(protocol.sentence));
     for (const ParameterInfo& info : protocol.parameters) {
-      const std::int64_t value =
-          challenge::parameter_value(play_.reference.setup, std::string(info.name));
+      const std::int64_t value = setting_value(play_.reference.setup, info);
       lines.push_back(translated_name(info.name) + " = " + value_label(info, value) + ": " +
                       std::string(translated(info.sentence)));
     }

@@ -43,8 +43,7 @@ bool meets_rule_condition(const Setup& setup, const ProtocolInfo& protocol,
                           std::string_view condition) {
   const auto matches = [&](const ParameterInfo& info) {
     const std::string name(info.name);
-    return condition ==
-           name + "=" + format_parameter(info, challenge::parameter_value(setup, name));
+    return condition == name + "=" + format_parameter(info, setting_value(setup, info));
   };
   return condition.empty() ||
          std::any_of(protocol.parameters.begin(), protocol.parameters.end(), matches);
