@@ -161,17 +161,17 @@ int list_coverage() {
 int list_command(const ListOptions& options) {
   if (options.challenges) {
     const int status = list_scenarios(
-        challenges(), challenge_errors(), options.ids_only,
+        challenges(), library_errors(Collection::challenges), options.ids_only,
         [](const Scenario& one) { return std::string(is_fix_it(one.id) ? "Fix it" : "Break it"); });
     if (!options.ids_only) print("\n");
-    const int problem_status =
-        list_scenarios(interview_problems(), interview_problem_errors(), options.ids_only,
-                       [](const Scenario&) { return std::string("Interview problems"); });
+    const int problem_status = list_scenarios(
+        interview_problems(), library_errors(Collection::interview), options.ids_only,
+        [](const Scenario&) { return std::string("Interview problems"); });
     if (!options.ids_only) print("\nTo play a challenge, open the page at the address #ID.\n");
     return std::max(status, problem_status);
   }
   if (options.playgrounds) {
-    return list_scenarios(playgrounds(), playground_errors(), options.ids_only,
+    return list_scenarios(playgrounds(), library_errors(Collection::playgrounds), options.ids_only,
                           [](const Scenario&) { return std::string(); });
   }
   if (options.coverage) return list_coverage();

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/names.h"
 #include "core/library/embedded.h"
 #include "core/library/library.h"
 #include "core/scenario/registry.h"
@@ -29,7 +30,9 @@ std::int64_t leading_number(std::string_view text) {
 
 bool is_head(const Scenario& scenario) { return scenario.setup.nodes.empty(); }
 
-bool comes_before(const Scenario& a, const Scenario& b) {
+bool comes_before(const Scenario& a, const Scenario& b, Collection collection) {
+  if (collection == Collection::challenges)
+    return std::pair(is_fix_it(a.id), a.order) < std::pair(is_fix_it(b.id), b.order);
   const auto key = [](const Scenario& s) {
     return std::tuple(is_head(s), leading_number(s.chapter), std::string_view(s.chapter), s.order,
                       std::string_view(s.id));
@@ -66,15 +69,15 @@ const Scenario* find_among(std::span<const Scenario> scenarios, std::string_view
   return nullptr;
 }
 
-// The folder of a collection, such as the challenges; empty for an experiment.
-std::string_view collection_of(const EmbeddedFile& file) {
-  const std::string_view folder = file.name.substr(0, file.name.find('/'));
-  const bool is_collection = folder == "challenges" || folder == "playgrounds" ||
-                             folder == "closing" || folder == "figures" || folder == "interview";
-  return is_collection ? folder : std::string_view();
+Collection collection_of(const EmbeddedFile& file) {
+  const auto folders = enumerator_names<Collection>();
+  const auto found =
+      std::find(folders.begin(), folders.end(), file.name.substr(0, file.name.find('/')));
+  return found == folders.end() ? Collection::catalogue
+                                : static_cast<Collection>(found - folders.begin());
 }
 
-Library read_library(std::string_view collection) {
+Library read_library(Collection collection) {
   Library made;
   for (const EmbeddedFile& file : embedded_scenarios()) {
     if (collection_of(file) != collection) continue;
@@ -96,53 +99,17 @@ Library read_library(std::string_view collection) {
       std::vector<Scenario>& all = made.scenarios;
       all.push_back(std::move(scenario).value());
       // Files come chapter by chapter, so none has far to go.
-      for (std::size_t at = all.size() - 1; at > 0 && comes_before(all[at], all[at - 1]); --at)
+      for (std::size_t at = all.size() - 1;
+           at > 0 && comes_before(all[at], all[at - 1], collection); --at)
         std::swap(all[at], all[at - 1]);
     }
   }
   return made;
 }
 
-const Library& the_library() {
-  static const Library made = read_library({});
-  return made;
-}
-
-Library read_challenges() {
-  Library made = read_library("challenges");
-  const auto key = [](const Scenario& s) { return std::pair(is_fix_it(s.id), s.order); };
-  std::vector<Scenario>& all = made.scenarios;
-  for (auto at = all.begin(); at != all.end(); ++at) {
-    std::iter_swap(at, std::min_element(at, all.end(), [&](const auto& a, const auto& b) {
-                     return key(a) < key(b);
-                   }));
-  }
-  return made;
-}
-
-const Library& the_challenges() {
-  static const Library made = read_challenges();
-  return made;
-}
-
-const Library& the_interview_problems() {
-  static const Library made = read_library("interview");
-  return made;
-}
-
-const Library& the_playgrounds() {
-  static const Library made = read_library("playgrounds");
-  return made;
-}
-
-const Library& the_closing_stages() {
-  static const Library made = read_library("closing");
-  return made;
-}
-
-const Library& the_figures() {
-  static const Library made = read_library("figures");
-  return made;
+const Library& library_of(Collection collection) {
+  static Memo<Collection, Library> libraries;
+  return libraries.get(collection, [&] { return read_library(collection); });
 }
 
 const EmbeddedFile* find_embedded(std::string_view id) {
@@ -175,31 +142,27 @@ Result<Scenario> read_embedded(const EmbeddedFile& file) {
 
 }  // namespace
 
-std::span<const Scenario> library() { return catalogue().first(the_library().compiled); }
+std::span<const Scenario> library() {
+  return catalogue().first(library_of(Collection::catalogue).compiled);
+}
 
-std::span<const Scenario> catalogue() { return the_library().scenarios; }
+std::span<const Scenario> catalogue() { return library_of(Collection::catalogue).scenarios; }
 
-std::span<const std::string> library_errors() { return the_library().errors; }
+std::span<const Scenario> challenges() { return library_of(Collection::challenges).scenarios; }
 
-std::span<const Scenario> challenges() { return the_challenges().scenarios; }
+std::span<const Scenario> interview_problems() {
+  return library_of(Collection::interview).scenarios;
+}
 
-std::span<const std::string> challenge_errors() { return the_challenges().errors; }
+std::span<const Scenario> playgrounds() { return library_of(Collection::playgrounds).scenarios; }
 
-std::span<const Scenario> interview_problems() { return the_interview_problems().scenarios; }
+std::span<const Scenario> closing_stages() { return library_of(Collection::closing).scenarios; }
 
-std::span<const std::string> interview_problem_errors() { return the_interview_problems().errors; }
+std::span<const Scenario> figure_scenarios() { return library_of(Collection::figures).scenarios; }
 
-std::span<const Scenario> playgrounds() { return the_playgrounds().scenarios; }
-
-std::span<const std::string> playground_errors() { return the_playgrounds().errors; }
-
-std::span<const Scenario> closing_stages() { return the_closing_stages().scenarios; }
-
-std::span<const std::string> closing_stage_errors() { return the_closing_stages().errors; }
-
-std::span<const Scenario> figure_scenarios() { return the_figures().scenarios; }
-
-std::span<const std::string> figure_scenario_errors() { return the_figures().errors; }
+std::span<const std::string> library_errors(Collection collection) {
+  return library_of(collection).errors;
+}
 
 const Scenario* find_listed(std::string_view id) {
   for (const auto list : {catalogue, challenges, interview_problems}) {

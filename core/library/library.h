@@ -1,6 +1,7 @@
 // The library: the scenarios that every build carries, read once.
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -19,24 +20,19 @@ std::span<const Scenario> catalogue();
 // The built-in challenges, which are not in the catalogue: first "break it" and then "fix it", each
 // in rising difficulty. As in the catalogue, a challenge with a script has only its head.
 std::span<const Scenario> challenges();
-std::span<const std::string> challenge_errors();
 
 // The heads of the interview problems, which are challenges of a kind of their own.
 std::span<const Scenario> interview_problems();
-std::span<const std::string> interview_problem_errors();
 
 // The playgrounds, which are not in the catalogue either, in the order of their topics.
 std::span<const Scenario> playgrounds();
-std::span<const std::string> playground_errors();
 
 // The playgrounds on which the course's lessons end. They are not among playgrounds().
 std::span<const Scenario> closing_stages();
-std::span<const std::string> closing_stage_errors();
 
 // Small scenarios with one idea each, made to be embedded. They are not listed anywhere. A design
 // among them has only its head.
 std::span<const Scenario> figure_scenarios();
-std::span<const std::string> figure_scenario_errors();
 
 // The id of a built-in challenge begins with "break-" or "fix-", because a head has no kind.
 inline bool is_fix_it(std::string_view challenge_id) { return challenge_id.starts_with("fix-"); }
@@ -44,8 +40,18 @@ inline bool is_fix_it(std::string_view challenge_id) { return challenge_id.start
 // As the catalogue, the challenges or the problems have it; null when there is none of that id.
 const Scenario* find_listed(std::string_view id);
 
+// Each collection but the catalogue is the folder of that name in scenarios/.
+enum class Collection : std::uint8_t {
+  catalogue,
+  challenges,
+  interview,
+  playgrounds,
+  closing,
+  figures
+};
+
 // What is wrong with embedded scenarios that could not be read; empty in a sound build.
-std::span<const std::string> library_errors();
+std::span<const std::string> library_errors(Collection collection = Collection::catalogue);
 
 // The whole of it; one with a script is read when it is first asked for. Null when there is none of
 // that id, or this program cannot run its script.

@@ -13,7 +13,7 @@ namespace netsplit::test::library_test {
 
 TEST_CASE("library: every embedded file is a scenario") {
   for (const std::string& error : library_errors()) FAIL_CHECK(error);
-  for (const std::string& error : figure_scenario_errors()) FAIL_CHECK(error);
+  for (const std::string& error : library_errors(Collection::figures)) FAIL_CHECK(error);
   CHECK(catalogue().size() + challenges().size() + interview_problems().size() +
             playgrounds().size() + closing_stages().size() + figure_scenarios().size() ==
         embedded_scenarios().size());

@@ -16,7 +16,7 @@
 namespace netsplit::test::playgrounds_test {
 
 TEST_CASE("playgrounds: each has a few controls and suggestions, traffic and no scheduled fault") {
-  CHECK(playground_errors().empty());
+  CHECK(library_errors(Collection::playgrounds).empty());
   CHECK(live_playgrounds().size() >= 12);
   for (const Scenario& scenario : live_playgrounds()) {
     CAPTURE(scenario.id);

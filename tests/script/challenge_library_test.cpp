@@ -11,7 +11,7 @@
 namespace netsplit::test::challenge_library_test {
 
 TEST_CASE("challenge library: the challenges are complete and cover the course") {
-  for (const std::string& error : challenge_errors()) FAIL_CHECK(error);
+  for (const std::string& error : library_errors(Collection::challenges)) FAIL_CHECK(error);
   std::int32_t counts[2] = {};
   std::int32_t impossible = 0;
   std::set<std::string> chapters;

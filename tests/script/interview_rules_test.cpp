@@ -33,7 +33,7 @@ std::string error_after(const std::string& from, const std::string& to) {
 }  // namespace
 
 TEST_CASE("interview: each built-in problem is valid, and has three sentences for each solution") {
-  for (const std::string& error : interview_problem_errors()) FAIL_CHECK(error);
+  for (const std::string& error : library_errors(Collection::interview)) FAIL_CHECK(error);
   CHECK(interview_problems().size() == 12);
   for (const Scenario& listed : interview_problems()) {
     CAPTURE(listed.id);

@@ -225,7 +225,7 @@ void check_play(Harness& window, const std::string& lesson, const json& play, in
 }  // namespace
 
 TEST_CASE("closing stages: every lesson of the course has one, with one parameter and goals") {
-  for (const std::string& error : closing_stage_errors()) FAIL_CHECK(error);
+  for (const std::string& error : library_errors(Collection::closing)) FAIL_CHECK(error);
   CHECK(closing_stages().size() == course().size());
   const json plays = read_plays();
   for (const CourseStep& step : course()) {

@@ -35,7 +35,8 @@ int main(int count, char** arguments) {
   const std::string site = count == 3 ? arguments[2] : "";
   script::run_scripts();
   if (!library_errors().empty()) return fail(library_errors().front());
-  if (!figure_scenario_errors().empty()) return fail(figure_scenario_errors().front());
+  if (!library_errors(Collection::figures).empty())
+    return fail(library_errors(Collection::figures).front());
   std::vector<const Scenario*> experiments;
   for (const Scenario& listed : catalogue()) {
     experiments.push_back(find_scenario(listed.id));
