@@ -66,7 +66,7 @@ VerifyRequest request_for(const VerifyOptions& options, const std::string& what)
   if (!options.time && request.runs_max == UINT64_MAX)
     request.finishing_ms_max = request.must_finish ? endless_finishing_ms : usual_finishing_ms;
   if (what.ends_with(".js") || what.ends_with(".mjs") || is_typescript(what))
-    request.file = what.substr(what.find_last_of("/\\") + 1);
+    request.file = printable_text(what.substr(what.find_last_of("/\\") + 1));
   return request;
 }
 
@@ -108,53 +108,27 @@ std::vector<CoverageLine> coverage_lines(const VerifyOptions& options, const Ver
   return lines;
 }
 
-std::vector<std::string*> links_in(VerifyReport& report) {
-  std::vector<std::string*> links;
-  const auto add = [&](VerifiedProperty& property) {
-    if (property.counterexample && !property.counterexample->found.link.empty())
-      links.push_back(&property.counterexample->found.link);
-  };
-  for (VerifiedProperty& property : report.properties) add(property);
-  for (TriedVariation& variation : report.variations) {
-    if (variation.violated) add(*variation.violated);
-  }
-  return links;
-}
-
 VerifyReport with_full_urls(VerifyReport report, const std::string& page) {
-  for (std::string* link : links_in(report)) link->insert(0, page);
+  const auto complete = [&](VerifiedProperty& property) {
+    if (property.counterexample && !property.counterexample->found.link.empty())
+      property.counterexample->found.link.insert(0, page);
+  };
+  for (VerifiedProperty& property : report.properties) complete(property);
+  for (TriedVariation& variation : report.variations) {
+    if (variation.violated) complete(*variation.violated);
+  }
   return report;
 }
 
 // A full URL becomes a hyperlink (OSC 8), which other terminals show as its plain text.
-void print_short_link(const std::string& link) {
-  const std::string length = with_commas(link.size()) + " characters";
-  print("    Link: ");
-  if (link.starts_with('#') || !wants_colour()) {
-    print(length);
-  } else {
+std::string link_for_terminal(const std::string& link) {
+  if (link.size() <= terminal_link_bytes_max) return link;
+  std::string text = with_commas(link.size()) + " characters";
+  if (!link.starts_with('#') && wants_colour()) {
     const std::string escape(1, own_escape);
-    print(escape + "]8;;" + link + escape + "\\" + length + escape + "]8;;" + escape + "\\", true);
+    text = escape + "]8;;" + link + escape + "\\" + text + escape + "]8;;" + escape + "\\";
   }
-  print("; --link prints it, and --open shows the finding\n");
-}
-
-void print_with_short_links(const std::string& text, VerifyReport report) {
-  std::set<std::string> long_links;
-  for (const std::string* link : links_in(report)) {
-    if (link->size() > terminal_link_bytes_max) long_links.insert(*link);
-  }
-  constexpr std::string_view label = "\n    Link: ";
-  std::size_t printed_bytes = 0;
-  for (std::size_t at = text.find(label); at != text.npos; at = text.find(label, at + 1)) {
-    const std::size_t begin = at + label.size();
-    const std::string link = text.substr(begin, text.find('\n', begin) - begin);
-    if (!long_links.contains(link)) continue;
-    print_report(text.substr(printed_bytes, at + 1 - printed_bytes));
-    print_short_link(link);
-    printed_bytes = begin + link.size() + 1;
-  }
-  print_report(text.substr(printed_bytes));
+  return text + "; --link prints it, and --open shows the finding";
 }
 
 }  // namespace
@@ -222,11 +196,14 @@ std::string headline_of(const VerifyOptions& options, const Verification& done) 
 void print_verification(const VerifyOptions& options, const Verification& done,
                         const std::string& out) {
   constexpr std::size_t label_columns = 15;
-  const VerifyReport report = with_full_urls(done.report, options.page_address());
-  std::string text = headline_of(options, done) + "\n" +
-                     (options.verbose ? report_heading(with_heading(options, done)) : "") +
-                     verified_properties_text(report, {options.verbose, options.assumptions}) +
-                     coverage_text(coverage_lines(options, done), label_columns);
+  VerifyDetail detail{options.verbose, options.assumptions};
+  if (!options.link && platform::is_terminal(stdout)) detail.link_text = link_for_terminal;
+  print_report(headline_of(options, done) + "\n" +
+               (options.verbose ? report_heading(with_heading(options, done)) : ""));
+  print_report(
+      verified_properties_text(with_full_urls(done.report, options.page_address()), detail),
+      detail.link_text != nullptr);
+  std::string text = coverage_text(coverage_lines(options, done), label_columns);
   if (!out.empty()) {
     text +=
         pad_right("File", label_columns) +
@@ -234,8 +211,7 @@ void print_verification(const VerifyOptions& options, const Verification& done,
              ? out + "\n" + pad_right("Replay", label_columns) + command_on_file("run", out) + "\n"
              : "not written, because no violation was found\n");
   }
-  if (options.link || !platform::is_terminal(stdout)) return print_report(text);
-  print_with_short_links(text, report);
+  print_report(text);
 }
 
 std::string verification_json(const VerifyOptions& options, const Verification& done) {

@@ -58,9 +58,9 @@ std::string wrap_words(std::string_view prefix, std::string_view text, std::size
   return lines + line + "\n";
 }
 
-void print_report(std::string_view report) {
+void print_report(std::string_view report, bool coloured) {
   const std::size_t columns = terminal_columns();
-  if (columns < terminal_columns_min) return print(report);
+  if (columns < terminal_columns_min) return print(report, coloured);
   std::string text;
   std::istringstream stream{std::string(report)};
   for (std::string line; std::getline(stream, line);) {
@@ -70,7 +70,7 @@ void print_report(std::string_view report) {
                 ? line + "\n"
                 : wrap_words(prefix, body, columns);
   }
-  print(text);
+  print(text, coloured);
 }
 
 }  // namespace netsplit::cli

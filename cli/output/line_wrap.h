@@ -13,7 +13,7 @@ std::string wrap_words(std::string_view prefix, std::string_view text, std::size
 
 // Prints a report. On a terminal, long lines are wrapped below their label or indentation, except
 // for commands, share links and JSON, which people copy. A pipe or a file gets unbroken lines, so
-// that grep finds a whole statement.
-void print_report(std::string_view report);
+// that grep finds a whole statement. `coloured` is as for print().
+void print_report(std::string_view report, bool coloured = false);
 
 }  // namespace netsplit::cli

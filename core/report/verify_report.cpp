@@ -228,7 +228,8 @@ std::string violation_head(const char* mark, const VerifiedProperty& property,
   return text;
 }
 
-std::string steps_and_link_text(const VerifiedProperty& property, const Phrase& advice = {}) {
+std::string steps_and_link_text(const VerifiedProperty& property, VerifyDetail detail,
+                                const Phrase& advice = {}) {
   const Counterexample& counterexample = *property.counterexample;
   const Explanation& explanation = counterexample.explanation;
   std::string text;
@@ -244,7 +245,10 @@ std::string steps_and_link_text(const VerifiedProperty& property, const Phrase& 
     if (!line.empty()) text += "    " + line.english() + "\n";
   }
   const FoundScenario& found = counterexample.found;
-  return text + "    Link: " + (found.link.empty() ? "none: " + found.no_link : found.link) + "\n";
+  if (found.link.empty()) return text + "    Link: none: " + found.no_link + "\n";
+  return text +
+         "    Link: " + (detail.link_text != nullptr ? detail.link_text(found.link) : found.link) +
+         "\n";
 }
 
 // The workloads that violate the property, with the run of the first one. Empty if there is none.
@@ -254,11 +258,12 @@ std::string failing_workloads_text(const VerifyReport& report, const VerifiedPro
   for (const TriedVariation* one : failed_variations(report, Consequence::workload)) {
     if (one->violated->name != property.name) continue;
     if (text.empty()) {
-      text = variation_text(*one);
+      text = variation_text(*one, detail);
       continue;
     }
     text += "    It also fails with " + one->what.english() + ".\n";
-    if (detail.is_verbose) text += steps_and_link_text(*one->violated, variation_advice(*one));
+    if (detail.is_verbose)
+      text += steps_and_link_text(*one->violated, detail, variation_advice(*one));
   }
   if (text.empty() || !detail.is_verbose) return text;
   return text + "    As written: " + verdict_phrase(property).english() + ". " +
@@ -498,14 +503,15 @@ std::vector<CoverageLine> verify_caveats(const Scenario& scenario, const VerifyR
   return lines;
 }
 
-std::string violation_text(const VerifiedProperty& property) {
-  return violation_head("✗ ", property, verdict_phrase(property)) + steps_and_link_text(property);
+std::string violation_text(const VerifiedProperty& property, VerifyDetail detail) {
+  return violation_head("✗ ", property, verdict_phrase(property)) +
+         steps_and_link_text(property, detail);
 }
 
-std::string variation_text(const TriedVariation& variation) {
+std::string variation_text(const TriedVariation& variation, VerifyDetail detail) {
   return violation_head(variation.consequence == Consequence::workload ? "! " : "· ",
                         *variation.violated, variation_verdict(variation)) +
-         steps_and_link_text(*variation.violated, variation_advice(variation));
+         steps_and_link_text(*variation.violated, detail, variation_advice(variation));
 }
 
 std::string verified_properties_text(const VerifyReport& report, VerifyDetail detail) {
@@ -515,7 +521,7 @@ std::string verified_properties_text(const VerifyReport& report, VerifyDetail de
     if (property.counterexample) {
       const VerifiedProperty& shown = shown_with(report, property);
       const std::string violation = &shown == &property
-                                        ? violation_text(property)
+                                        ? violation_text(property, detail)
                                         : violation_head("✗ ", property, verdict_phrase(property)) +
                                               "    The same run violates " + title_of(shown) +
                                               ", where its steps are listed.\n";
@@ -528,7 +534,7 @@ std::string verified_properties_text(const VerifyReport& report, VerifyDetail de
     }
   }
   for (const TriedVariation* one : failed_variations(report, Consequence::assumption)) {
-    if (detail.explains_assumptions) text += "\n" + variation_text(*one);
+    if (detail.explains_assumptions) text += "\n" + variation_text(*one, detail);
   }
   if (report.is_refused && text.empty()) return {};  // the headline has the reason
   return text + (text.empty() ? "" : "\n") + grouped_verdicts_text(report, others, detail);

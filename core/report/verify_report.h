@@ -23,15 +23,18 @@ std::vector<CoverageLine> verify_coverage(const Scenario& scenario, const Verify
 // Those of these lines without which a pass could mislead.
 std::vector<CoverageLine> verify_caveats(const Scenario& scenario, const VerifyReport& report);
 
-// A violated property with its numbered steps and its share link.
-std::string violation_text(const VerifiedProperty& property);
-// The same for a variation. Requires: it has failed.
-std::string variation_text(const TriedVariation& variation);
-
 struct VerifyDetail {
   bool is_verbose = false;  // otherwise the properties that pass share one line
   bool explains_assumptions = false;
+  // Returns the text to print in place of a share link. If it is null, links are printed in full.
+  std::string (*link_text)(const std::string& link) = nullptr;
 };
+
+// A violated property with its numbered steps and its share link.
+std::string violation_text(const VerifiedProperty& property, VerifyDetail detail = {});
+// The same for a variation. Requires: it has failed.
+std::string variation_text(const TriedVariation& variation, VerifyDetail detail = {});
+
 // Each property once, with one mark. Properties with the same verdict share a line.
 std::string verified_properties_text(const VerifyReport& report, VerifyDetail detail);
 
