@@ -143,6 +143,18 @@ std::uint64_t HandlerCache::store(ClientHistory history, Tables& own) const {
   return key;
 }
 
+const HandlerOutcome* HandlerCache::pure_read(const HandlerCall& read, const TimedNode& node,
+                                              Tables& own) const {
+  const HandlerResult& result = call(read, node, 0, 0, own);
+  if (!result.is_determined()) return nullptr;
+  const HandlerOutcome& outcome = result.outcomes.front();
+  const LocalNames names(node.state.names, read.content.names);
+  const bool is_pure = outcome.name_count <= names.size() &&
+                       names.global(outcome.state).is(node.state) && outcome.timers.empty() &&
+                       outcome.history.empty() && outcome.operations == node.operations;
+  return is_pure ? &outcome : nullptr;
+}
+
 NamedValue HandlerCache::initial_state(NodeId node, Tables& own) const {
   const ValueType& type = protocol_.types->node;
   const auto state = make_value(type);

@@ -66,6 +66,8 @@ struct HandlerResult {
   // have different shapes, the handler has compared the clock with a deadline between the two.
   std::uint64_t shape = 0;
 
+  // Whether the outcome depends on neither a choice nor the clock.
+  bool is_determined() const { return outcomes.size() == 1 && !reads_clock; }
   std::int64_t bytes_elsewhere() const;
 };
 
@@ -107,6 +109,9 @@ class HandlerCache {
 
   const HandlerResult& call(const HandlerCall& call, const TimedNode& node, Time monotonic_us,
                             Time wall_us, Tables& own) const;
+  // The handler's only outcome if it does nothing but send messages, and null otherwise.
+  const HandlerOutcome* pure_read(const HandlerCall& read, const TimedNode& node,
+                                  Tables& own) const;
   NamedValue initial_state(NodeId node, Tables& own) const;
   NamedValue state_after_crash(NodeId node, const NamedValue& state, Tables& own) const;
   std::uint64_t empty_history(Tables& own) const { return store({}, own); }

@@ -76,13 +76,17 @@ class Poller {
            std::none_of(state.inbox.begin(), state.inbox.end(), interferes);
   }
 
+  bool runs_normally(NodeId id) const {
+    const TimedNode& node = branch_.state.node(id);
+    return node.condition == Condition::up && node.drift_ppm == 0;
+  }
+
   // The only outcome of a handler, with the names that the state gives to its values.
   std::optional<HandlerOutcome> outcome_of(const HandlerCall& call, const NamedValue& state) const {
     TimedNode node = branch_.state.node(call.node);
-    if (node.condition != Condition::up || node.drift_ppm != 0) return std::nullopt;
     node.state = state;
     const HandlerResult& result = system_.handlers.call(call, node, 0, 0, tables_);
-    if (result.outcomes.size() != 1 || result.reads_clock) return std::nullopt;
+    if (!result.is_determined()) return std::nullopt;
     HandlerOutcome outcome = result.outcomes.front();
     LocalNames names(state.names, call.content.names);
     if (!outcome.history.empty() || !names.extend(outcome.name_count, branch_.state))
@@ -102,13 +106,16 @@ class Poller {
     const NodeId self = request_.from;
     // The two names are the call and its timeout, so the poller waits for nothing else.
     if (waiter_.state == nullptr || waiter_.state->names.size() != 2) return std::nullopt;
-    const NamedValue& data = branch_.state.node(part).state;
-    const auto read = outcome_of({part, Happening::Kind::message, self, request_.content}, data);
-    if (!read || !read->state.is(data) || read->sends.size() != 1 || read->sends[0].to != self ||
-        !read->timers.empty())
+    if (!runs_normally(part) || !runs_normally(self)) return std::nullopt;
+    const TimedNode& data = branch_.state.node(part);
+    const HandlerOutcome* read = system_.handlers.pure_read(
+        {part, Happening::Kind::message, self, request_.content}, data, tables_);
+    if (read == nullptr || read->sends.size() != 1 || read->sends[0].to != self)
       return std::nullopt;
+    const NamedValue response =
+        LocalNames(data.state.names, request_.content.names).global(read->sends[0].content);
     const auto asleep =
-        outcome_of({self, Happening::Kind::message, part, read->sends[0].content}, *waiter_.state);
+        outcome_of({self, Happening::Kind::message, part, response}, *waiter_.state);
     if (!asleep || !asleep->sends.empty() || !sets_one_timer(*asleep)) return std::nullopt;
     const HandlerOutcome::TimerChange& sleep = asleep->timers[0];
     const auto next =

@@ -20,8 +20,7 @@ class SimultaneousSteps {
 
   // A step with several outcomes would multiply the transition before any states could merge.
   bool has_one_outcome() const {
-    const HandlerResult& result = result_of(event_, state_.node(event_.node));
-    return result.outcomes.size() == 1 && !result.reads_clock;
+    return result_of(event_, state_.node(event_.node)).is_determined();
   }
 
   // Whether the event changes nothing and sends the same messages, whichever rivals precede it.
@@ -32,11 +31,14 @@ class SimultaneousSteps {
   }
 
  private:
-  const HandlerResult& result_of(const PendingEvent& event, const TimedNode& node) const {
+  static HandlerCall call_of(const PendingEvent& event) {
     const bool is_timer = event.kind == PendingEvent::Kind::timer;
     const Happening::Kind kind = is_timer ? Happening::Kind::timer : Happening::Kind::message;
-    return system_.handlers.call({event.node, kind, event.from, event.content}, node, 0, 0,
-                                 tables_);
+    return {event.node, kind, event.from, event.content};
+  }
+
+  const HandlerResult& result_of(const PendingEvent& event, const TimedNode& node) const {
+    return system_.handlers.call(call_of(event), node, 0, 0, tables_);
   }
 
   // Whether the outcome adds an event to this instant, or may cancel the timer of a rival.
@@ -53,16 +55,11 @@ class SimultaneousSteps {
 
   // A hash of the messages that the event's handler sends, or nothing if it does anything else.
   std::optional<std::uint64_t> responses_of_read(const TimedNode& node) const {
-    const HandlerResult& result = result_of(event_, node);
-    if (result.outcomes.size() != 1 || result.reads_clock) return std::nullopt;
-    const HandlerOutcome& outcome = result.outcomes.front();
+    const HandlerOutcome* read = system_.handlers.pure_read(call_of(event_), node, tables_);
+    if (read == nullptr || changes_instant(*read, 0)) return std::nullopt;
     const LocalNames names(node.state.names, event_.content.names);
-    if (outcome.name_count > names.size() || !names.global(outcome.state).is(node.state) ||
-        !outcome.timers.empty() || !outcome.history.empty() ||
-        outcome.operations != node.operations || changes_instant(outcome, 0))
-      return std::nullopt;
     Hasher hasher;
-    for (const HandlerOutcome::Send& send : outcome.sends) {
+    for (const HandlerOutcome::Send& send : read->sends) {
       encode(hasher, send.to);
       write_fields(hasher, names.global(send.content));
     }
