@@ -314,8 +314,10 @@ Row inspect_packed(std::string_view name, std::string_view bytes, NodeNames name
 }
 
 std::optional<std::int64_t> packed_number_at(std::string_view bytes, std::string_view path) {
-  const auto tree = packed_tree(bytes);
-  const PackedTree* found = tree ? find(*tree, path) : nullptr;
+  const std::size_t dot = path.find('.');
+  const std::optional<PackedTree> field = packed_field(bytes, path.substr(0, dot));
+  if (!field) return std::nullopt;
+  const PackedTree* found = dot == path.npos ? &*field : find(*field, path.substr(dot + 1));
   if (found == nullptr) return std::nullopt;
   switch (found->kind) {
     case PackedKind::nothing:
