@@ -36,10 +36,11 @@ std::uint64_t CanonicalForm::hash_of_event(const PendingEvent& event) const {
   const bool is_local = event.from == event.node;
   const int flags = int{event.at == no_variable} | int{event.is_delayed} << 1 |
                     int{event.is_unordered} << 2 | static_cast<int>(event.kind) << 3;
-  return hash_of_numbers(event.has_value() ? hash_of_value(event.content) : event.content.key,
-                         (is_local ? 0 : from.value + 2) << 8 | flags,
-                         event.parked_us > 0 ? -1 - event.parked_us : event.work_after_us,
-                         std::uint64_t{event.instant_causes} << 32 | event.send_order);
+  const std::uint64_t hash =
+      hash_of_numbers(event.has_value() ? hash_of_value(event.content) : event.content.key,
+                      (is_local ? 0 : from.value + 2) << 8 | flags, event.work_after_us,
+                      std::uint64_t{event.instant_causes} << 32 | event.send_order);
+  return event.parked_us > 0 ? hash_of_numbers(hash, event.parked_us) : hash;
 }
 
 // A call that is still open has a timer or a response, so nothing can wake such a client.
