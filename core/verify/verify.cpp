@@ -18,6 +18,7 @@
 #include "core/verify/variations/variation_stage.h"
 #include "core/verify/verify_findings.h"
 #include "core/verify/verify_model_checks.h"
+#include "core/verify/verify_obstacles.h"
 
 namespace netsplit {
 namespace {
@@ -368,9 +369,8 @@ class Verifier {
              !variations_->has_failed_workload() && !needs_node_semantics();
     };
     if (!may_finish()) return;
-    const std::int64_t usual_ms = std::exchange(*control_.deadline_ms, request_.finishing_ms_max);
-    if (is_project_) *control_.deadline_ms += project_proof_ms;
-    findings_.set_limits(control_);
+    const std::int64_t usual_ms = *control_.deadline_ms;
+    set_deadline(request_.finishing_ms_max + (is_project_ ? project_proof_ms : 0));
     variations_->begin_finishing();
     if (is_wanted() && variation_plans_ < 2) variations_->plan(exercised(coverage()));
     for (bool has_all_assumptions = false; is_wanted();) {
@@ -543,7 +543,7 @@ class Verifier {
         is_error_check_open = is_open;
         continue;
       }
-      if (has_handler_error()) continue;
+      if (has_handler_error(report_)) continue;
       any_open = any_open || is_open;
       any_passing = any_passing || (!property.counterexample && property.obstacle.empty());
     }
@@ -572,12 +572,6 @@ class Verifier {
   bool has_violation() const {
     return std::any_of(report_.properties.begin(), report_.properties.end(),
                        [](const VerifiedProperty& one) { return one.counterexample.has_value(); });
-  }
-
-  bool has_handler_error() const {
-    return std::any_of(
-        report_.properties.begin(), report_.properties.end(),
-        [](const VerifiedProperty& one) { return one.name == "no_fault" && one.counterexample; });
   }
 
   fuzz::ScriptCoverage coverage() const {
@@ -620,22 +614,6 @@ class Verifier {
                                        : VerifyStop::runs;
   }
 
-  // Unhandled failures in other runs do not invalidate a counterexample that has none.
-  static bool is_counterexample_in_node(const Exercised& exercised,
-                                        const VerifiedProperty& property) {
-    if (!property.counterexample || !difference_in_all_runs(exercised).empty()) return false;
-    fuzz::CheckProbe probe;
-    const ProbeScope scope(&probe);
-    Result<std::unique_ptr<Session>> made =
-        make_session(property.counterexample->found.scenario.setup);
-    if (!made) return false;
-    Session& run = *made.value();
-    while (run.properties()[property.place].standing != PropertyStatus::violated &&
-           run.step_unrecorded()) {
-    }
-    return probe.coverage().unhandled_failures.empty();
-  }
-
   // The model checkers continue, because their counterexamples are still real runs.
   void drop_doubtful_proofs() {
     const auto has_doubt = [](const fuzz::ScriptCoverage& coverage) {
@@ -661,40 +639,12 @@ class Verifier {
         report_.not_reached.emplace_back(name);
     }
     const Exercised exercised = this->exercised(coverage);
-    const std::vector<LongTimer> stored = stored_deadlines(scenario_.setup);
-    const auto longest = std::max_element(
-        stored.begin(), stored.end(),
-        [](const LongTimer& a, const LongTimer& b) { return a.length_us < b.length_us; });
-    report_.may_depend_on_hour =
-        !coverage.wall_clock_readers.empty() && (stored.empty() || longest->length_us >= hours(1));
+    add_time_caveats(report_, exercised);
     report_.calls = tried_calls(exercised);
     variations_->conclude(exercised);
-    const Phrase difference = difference_from_node(exercised);
-    if (!difference.empty()) report_.variations.clear();
     // If every cause is verified and none is violated, each difference has ended later in its run.
-    const bool may_be_masked = has_violation() || !request_.properties.empty();
-    for (VerifiedProperty& property : report_.properties) {
-      if (!difference.empty() && !is_counterexample_in_node(exercised, property)) {
-        property.obstacle = difference;
-        property.counterexample.reset();
-      }
-      property.stop = report_.stop;
-      if (!stored.empty() && longest->length_us >= seconds(600))
-        property.long_deadline = longest->name;
-      if (const auto awaited = coverage.awaited_timers.find(property.place);
-          awaited != coverage.awaited_timers.end())
-        property.awaited_timer =
-            timer_phrase(initial, awaited->second.second, awaited->second.first);
-      if (!property.obstacle.empty()) continue;
-      if (has_handler_error()) {
-        property.obstacle = phrase("a handler fails; fix that error first");
-      } else if (may_be_masked && !property.counterexample &&
-                 coverage.remarks.contains({Remark::masked_cause, property.name})) {
-        property.obstacle = phrase("a difference with another cause may hide it; fix that first");
-      } else if (report_.random.runs > 0) {
-        property.obstacle = why_vacuous(exercised, property.place);
-      }
-    }
+    add_obstacles(report_, exercised, has_violation() || !request_.properties.empty());
+    for (VerifiedProperty& property : report_.properties) property.stop = report_.stop;
     report_.remarks = coverage.remarks;
     std::erase_if(report_.remarks,
                   [](const auto& one) { return one.first == Remark::masked_cause; });
