@@ -1,26 +1,21 @@
 #include "cli/commands/submissions.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 
 #include "cli/commands/submission_table.h"
 #include "cli/shared/common.h"
 #include "core/base/plain_text.h"
 #include "core/base/platform/files.h"
+#include "core/base/spelling.h"
 #include "core/library/share_link.h"
 #include "core/scenario/challenges/challenge.h"
 
 namespace netsplit::cli {
 namespace {
 
-std::string in_lower_case(std::string text) {
-  for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return text;
-}
-
 bool is_table(const std::filesystem::path& file) {
-  const std::string extension = in_lower_case(file.extension().string());
+  const std::string extension = lower_case(file.extension().string());
   return extension == ".csv" || extension == ".tsv";
 }
 
@@ -101,7 +96,7 @@ Result<std::vector<Submission>> submissions_in(const std::string& argument,
   const std::filesystem::path path = argument;
   if (std::filesystem::is_directory(path, error)) return submissions_in_folder(argument, reference);
   if (platform::exists(argument)) {
-    const std::string extension = in_lower_case(path.extension().string());
+    const std::string extension = lower_case(path.extension().string());
     if (is_table(path)) return submissions_in_table(argument, reference);
     if (extension == ".xlsx" || extension == ".ods")
       return Error{argument + ": expected CSV; export the sheet in that format"};

@@ -4,6 +4,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/plain_text.h"
+#include "core/base/utf8.h"
 #include "core/history/csv.h"
 
 namespace netsplit::cli {
@@ -19,11 +20,7 @@ std::string as_utf8(std::string_view text) {
     const std::size_t size = first_character_size(text);
     if (size == 1 && is_non_ascii(text[0])) {
       const unsigned byte = static_cast<unsigned char>(text[0]);
-      const unsigned code = byte < 0xA0 ? from_0x80[byte - 0x80] : byte;
-      if (code >= 0x800) result += static_cast<char>(0xE0 | code >> 12);
-      if (code >= 0x80)
-        result += static_cast<char>(code >= 0x800 ? 0x80 | (code >> 6 & 63) : 0xC0 | code >> 6);
-      result += static_cast<char>(code >= 0x80 ? 0x80 | (code & 63) : code);
+      append_utf8(result, byte < 0xA0 ? from_0x80[byte - 0x80] : byte);
     } else {
       result += text.substr(0, size);
     }

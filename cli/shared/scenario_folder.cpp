@@ -1,7 +1,6 @@
 #include "cli/shared/scenario_folder.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <set>
 #include <sstream>
@@ -9,15 +8,11 @@
 
 #include "cli/shared/common.h"
 #include "core/base/plain_text.h"
+#include "core/base/spelling.h"
 #include "core/scenario/script_file.h"
 
 namespace netsplit::cli {
 namespace {
-
-std::string lower_case(std::string text) {
-  for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return text;
-}
 
 bool declares_scenario(const std::string& source) {
   std::istringstream words(source);

@@ -14,10 +14,7 @@ namespace {
 const DesignInfo::Part* part_of(const Session& run, NodeId node) {
   const DesignInfo* design = run.protocol().design;
   if (design == nullptr || node == nobody) return nullptr;
-  for (const DesignInfo::Part& part : design->parts) {
-    if (part.role == run.node_role(node)) return &part;
-  }
-  return nullptr;
+  return design->part_of(run.node_role(node));
 }
 
 class CallGraphBuilder {

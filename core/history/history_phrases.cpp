@@ -30,7 +30,7 @@ Phrase with_names(const Phrase& whole, const NameOfNumber& operation_on_line,
   return {whole.kind(), whole.text(), std::move(arguments)};
 }
 
-Phrase with_filtered_texts(const Phrase& whole, std::string (*filter)(const std::string&)) {
+Phrase with_filtered_texts(const Phrase& whole, std::string (*filter)(std::string_view)) {
   std::vector<Phrase> arguments;
   arguments.reserve(whole.arguments().size());
   for (const Phrase& argument : whole.arguments())

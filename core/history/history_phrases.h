@@ -23,6 +23,6 @@ Phrase with_names(const Phrase& whole, const NameOfNumber& operation_on_line,
 
 // A copy in which `filter` has been applied to every text except the format strings. Use it to
 // clean what came from a file.
-Phrase with_filtered_texts(const Phrase& whole, std::string (*filter)(const std::string&));
+Phrase with_filtered_texts(const Phrase& whole, std::string (*filter)(std::string_view));
 
 }  // namespace netsplit::check

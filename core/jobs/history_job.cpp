@@ -43,7 +43,7 @@ struct HistoryResponse {
 };
 
 // Replaces invalid UTF-8.
-std::string safe(const std::string& text) {
+std::string safe(std::string_view text) {
   return Json::parse(compact_json(text)).get<std::string>();
 }
 

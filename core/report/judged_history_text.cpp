@@ -5,6 +5,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/names.h"
+#include "core/explain/design_source.h"
 #include "core/history/history_phrases.h"
 #include "core/history/linearizability/explanation.h"
 #include "core/history/linearizability/object_names.h"
@@ -27,21 +28,12 @@ constexpr std::size_t explained_max = 3;  // parts whose first misfit is explain
 // card of its own, so its report only lists the operations.
 enum class ReportDetail : std::uint8_t { operations, explanations, explanations_and_order };
 
-// What stands in a text may come from a file; a terminal must not take it for a command.
-std::string harmless(const std::string& given) {
-  std::string text = given;
-  for (char& c : text) {
-    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) c = ' ';
-  }
-  return text;
-}
-
 // Collects the lines of a report, and replaces their control characters with spaces.
 class HistoryReportLines {
  public:
   void line(const Phrase& text, std::size_t indent = 0) {
     text_ += std::string(indent, ' ');
-    text_ += check::with_filtered_texts(text, harmless);
+    text_ += check::with_filtered_texts(text, explain::printable);
     text_ += "\n";
   }
   // A line that follows an empty line.

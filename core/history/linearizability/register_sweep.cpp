@@ -86,7 +86,6 @@ class RegisterSweep {
     std::int32_t operation;
     std::uint64_t bit;
     bool is_certain;
-    bool only_looks;
   };
   // The updates that took effect, as a tree: each path from the root is an order.
   struct Update {
@@ -141,7 +140,7 @@ bool RegisterSweep::invoke(std::int32_t operation) {
     return is_certain &&
            (!other.is_certain || record(other.operation).completed > record(operation).completed);
   });
-  pending_.insert(later, {operation, bit, is_certain, only_looks});
+  pending_.insert(later, {operation, bit, is_certain});
   if (is_certain && step(operation).kind == StepKind::write) pending_writes_ |= bit;
   for (std::int64_t value = 0; only_looks && value <= object_.largest_value(); ++value) {
     if (object_.step(value, step(operation)) != does_not_fit)

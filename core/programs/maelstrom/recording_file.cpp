@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/names.h"
+#include "core/explain/design_source.h"
 #include "core/programs/maelstrom/services.h"
 
 namespace netsplit::maelstrom {
@@ -118,9 +119,7 @@ RecordingWriter::RecordingWriter(const Journal& journal, const Results& results,
   summary_ = anomaly_ != nullptr            ? abbreviated(anomaly_->sentence, 400)
              : !results.why_unknown.empty() ? "The result is unknown."
                                             : "The test found no anomaly.";
-  std::replace_if(
-      summary_.begin(), summary_.end(), [](char c) { return (c >= 0 && c < ' ') || c == 0x7f; },
-      ' ');
+  summary_ = explain::printable(summary_);
   if (first > 0 || end < entries.size()) {
     summary_ += " The run is too long to save whole. The recording is complete from " +
                 format_time_for_people(entries[first].at_us) + " to " +

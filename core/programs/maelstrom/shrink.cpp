@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/search/sweep/shrinker.h"
+
 namespace netsplit::maelstrom {
 namespace {
 
@@ -49,19 +51,17 @@ class PlanShrinker {
     still_fails(candidate);
   }
 
-  // Tries to remove halves, then quarters, and so on, each from the end of the list to its start.
   template <class Part>
   void remove_parts(std::vector<Part> Plan::*parts) {
-    const auto count = [&]() -> std::int64_t { return std::ssize(plan().*parts); };
-    for (std::int64_t size = count(); size > 0 && !stopped_;
-         size = size == 1 ? 0 : (size + 1) / 2) {
-      for (std::int64_t end = count(); end > 0 && !stopped_; end = std::min(end - size, count())) {
-        Plan candidate = plan();
-        const auto first = (candidate.*parts).begin();
-        (candidate.*parts).erase(first + std::max<std::int64_t>(end - size, 0), first + end);
-        still_fails(candidate);
-      }
-    }
+    const auto count = [&] { return stopped_ ? 0 : (plan().*parts).size(); };
+    check::remove_in_chunks(count, [&](std::size_t begin, std::size_t end) {
+      Plan candidate = plan();
+      const auto first = (candidate.*parts).begin();
+      (candidate.*parts)
+          .erase(first + static_cast<std::ptrdiff_t>(begin),
+                 first + static_cast<std::ptrdiff_t>(end));
+      return still_fails(candidate);
+    });
   }
 
   // Moves the faults close to the operations, and ends the test soon after the last operation.

@@ -80,6 +80,11 @@ std::vector<Input> entries_restoring_links(const Setup& own, Time at_us) {
   return entries;
 }
 
+void sort_by_time(std::vector<Input>& schedule) {
+  std::stable_sort(schedule.begin(), schedule.end(),
+                   [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
+}
+
 void insert_by_time(std::vector<Input>& schedule, Input entry) {
   const auto later = std::upper_bound(schedule.begin(), schedule.end(), entry.at_us,
                                       [](Time at_us, const Input& b) { return at_us < b.at_us; });

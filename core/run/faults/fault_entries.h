@@ -39,6 +39,8 @@ Input heal_entry(const Input& cut, Time at_us);
 // Gives every link the settings that it has in `own`.
 std::vector<Input> entries_restoring_links(const Setup& own, Time at_us);
 
+// Entries with the same time keep their order.
+void sort_by_time(std::vector<Input>& schedule);
 // Inserts the entry after all entries that are not later.
 void insert_by_time(std::vector<Input>& schedule, Input entry);
 

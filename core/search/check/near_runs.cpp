@@ -132,8 +132,7 @@ class Neighbourhood {
         Setup moved = setup_;
         moved.script[line].at_us = at_us;
         moved.script[line].after_step = -1;
-        std::stable_sort(moved.script.begin(), moved.script.end(),
-                         [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
+        sort_by_time(moved.script);
         run(moved);
       }
     }

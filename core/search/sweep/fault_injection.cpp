@@ -62,8 +62,7 @@ class Storm {
 
   Setup finish() {
     calm_down();
-    std::stable_sort(setup_.script.begin(), setup_.script.end(),
-                     [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
+    sort_by_time(setup_.script);
     return std::move(setup_);
   }
 

@@ -33,8 +33,7 @@ bool Shrinker::is_stopped() const {
 
 bool Shrinker::attempt(Setup candidate) {
   if (is_stopped()) return false;
-  std::stable_sort(candidate.script.begin(), candidate.script.end(),
-                   [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
+  sort_by_time(candidate.script);
   work_ += candidate.script.size();
   // A run that is cut off at its violation may lose the entries that are not allowed.
   const bool is_cut_off = plan_->knows_faults && kind() == PropertyKind::always;

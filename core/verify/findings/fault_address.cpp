@@ -267,11 +267,6 @@ void set_fault_length(std::vector<Input>& schedule, std::size_t index, Time leng
   }
 }
 
-void sort_by_time(std::vector<Input>& schedule) {
-  std::stable_sort(schedule.begin(), schedule.end(),
-                   [](const Input& a, const Input& b) { return a.at_us < b.at_us; });
-}
-
 Time end_of_faults_us(const Setup& run) {
   Time end_us = 0;
   for (const Input& entry : run.script)

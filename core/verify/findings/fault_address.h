@@ -44,7 +44,6 @@ std::size_t index_of_outage_end(const std::vector<Input>& schedule, std::size_t 
 std::optional<Time> fault_length_us(const std::vector<Input>& schedule, std::size_t index);
 // The schedule may have to be sorted afterwards. Requires: the entry has a length.
 void set_fault_length(std::vector<Input>& schedule, std::size_t index, Time length_us);
-void sort_by_time(std::vector<Input>& schedule);
 // When the last entry or delay of the run ends.
 Time end_of_faults_us(const Setup& run);
 

@@ -321,7 +321,7 @@ class FindingReplayer {
           set_fault_length(longer.script, i, factor * *length_us);
       }
       if (longer == placed || kind_ == PropertyKind::budget) return;
-      sort_by_time(longer.script);
+      check::sort_by_time(longer.script);
       longer.until_us += end_of_faults_us(longer) - end_of_faults_us(placed);
       if (longer.until_us > check::search_end_max_us || !make_session(longer) ||
           !is_inside_model(edited_, carried.property, longer) || fails(longer, true))

@@ -65,7 +65,7 @@ Setup with_request_times(const Setup& own, TimeOf time_of) {
     const Time at_us = std::min(time_of(entry), check::search_end_max_us);
     delay_us = std::max(delay_us, at_us - std::exchange(entry.at_us, at_us));
   }
-  sort_by_time(setup.script);
+  check::sort_by_time(setup.script);
   setup.until_us += delay_us;
   return setup;
 }
