@@ -5,6 +5,7 @@
 #include <charconv>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/explain/call_graph.h"
 #include "core/run/design_info.h"
 #include "core/run/script_bundle.h"
@@ -192,13 +193,11 @@ void add_recent_calls(const Session& run, const Trace& trace, Narrations& narrat
 }
 
 void mark_violation(const Session& run, std::string_view property, viz::Views& views) {
-  const std::vector<PropertyState>& states = run.properties();
-  const auto state = std::find_if(states.begin(), states.end(),
-                                  [&](const PropertyState& one) { return one.name == property; });
-  if (state == states.end()) return;
+  const PropertyState* state = find_named(run.properties(), property);
+  if (state == nullptr) return;
   std::vector<NodeId> nodes = state->witness.nodes;
   if (nodes.empty())
-    nodes = narrated(run)->nodes_read_by(static_cast<std::size_t>(state - states.begin()));
+    nodes = narrated(run)->nodes_read_by(static_cast<std::size_t>(state - run.properties().data()));
   for (viz::Card& card : views.cards) {
     if (std::count(nodes.begin(), nodes.end(), card.node) == 0 || card.items.empty()) continue;
     // A store's data is in plain type, or in quiet type while it is unchanged.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faults/fault_rules.h"
 
@@ -45,8 +46,7 @@ auto Counterfactuals::outcome_of(std::vector<Input> schedule) const -> Outcome {
       run_.steps() > replayed_steps_max)
     return Outcome::unknown;
   const std::unique_ptr<Session> session = start(std::move(schedule), later_end_us());
-  const auto state = std::find_if(session->properties().begin(), session->properties().end(),
-                                  [&](const auto& one) { return one.name == violated_.name; });
+  const PropertyState* state = find_named(session->properties(), violated_.name);
   while (state->standing != PropertyStatus::violated && session->step(nullptr)) {
     if (session->steps() > replayed_steps_max) return Outcome::unknown;
   }

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/explain/call_text.h"
 #include "core/explain/fault_text.h"
 #include "core/explain/step_inspection.h"
@@ -56,10 +57,7 @@ std::vector<std::size_t> every_step(const InspectedRun& run) {
 
 // Runs until the property is decided, or to the end.
 const PropertyState* run_for(Session& run, Trace& trace, std::string_view property) {
-  const std::vector<PropertyState>& states = run.properties();
-  const auto found = std::find_if(states.begin(), states.end(),
-                                  [&](const PropertyState& one) { return one.name == property; });
-  const PropertyState* state = found == states.end() ? nullptr : &*found;
+  const PropertyState* state = find_named(run.properties(), property);
   const bool is_goal = state != nullptr && state->kind == PropertyKind::sometimes;
   const PropertyStatus decided = is_goal ? PropertyStatus::holds : PropertyStatus::violated;
   while ((state == nullptr || state->standing != decided) && run.step(&trace)) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/base/spelling.h"
 #include "core/history/edn.h"
@@ -121,10 +122,8 @@ std::vector<std::string> csv_header(std::string_view line, char& separator) {
       if (column == "function" || column == "op" || column == "operation") column = "f";
       if (column == "client") column = "process";
     }
-    const auto has = [&](const char* name) {
-      return std::find(columns.begin(), columns.end(), name) != columns.end();
-    };
-    if (!has("process") || !has("type") || !has("f")) continue;
+    if (!contains(columns, "process") || !contains(columns, "type") || !contains(columns, "f"))
+      continue;
     separator = candidate;
     return columns;
   }

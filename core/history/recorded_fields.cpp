@@ -1,8 +1,8 @@
 #include "core/history/recorded_fields.h"
 
-#include <algorithm>
 #include <array>
 
+#include "core/base/lists.h"
 #include "core/base/spelling.h"
 
 namespace netsplit::check {
@@ -31,14 +31,8 @@ constexpr std::array<KnownField, 14> known_fields{{
     {"exception", nullptr},
 }};
 
-const KnownField* known_field(std::string_view name) {
-  const auto* const found = std::find_if(known_fields.begin(), known_fields.end(),
-                                         [&](const KnownField& one) { return one.name == name; });
-  return found == known_fields.end() ? nullptr : found;
-}
-
 bool has_standard_name(const WrittenField& field) {
-  const KnownField* known = known_field(field.name);
+  const KnownField* known = find_named(known_fields, field.name);
   return known != nullptr && known->is_standard;
 }
 
@@ -58,10 +52,11 @@ RecordedFields sort_fields(const std::vector<WrittenField>& written) {
   RecordedFields fields;
   // Of two fields with the very same name, the later one counts, as in JSON.
   for (auto field = written.rbegin(); field != written.rend(); ++field) {
-    if (has_standard_name(*field)) add_field(fields, *field, known_field(field->name));
+    if (has_standard_name(*field)) add_field(fields, *field, find_named(known_fields, field->name));
   }
   for (const WrittenField& field : written) {
-    if (!has_standard_name(field)) add_field(fields, field, known_field(lower_case(field.name)));
+    if (!has_standard_name(field))
+      add_field(fields, field, find_named(known_fields, lower_case(field.name)));
   }
   return fields;
 }

@@ -1,7 +1,7 @@
 // The window's job that sweeps a range of seeds.
-#include <algorithm>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/jobs/job_kinds.h"
 #include "core/report/sweep_report.h"
@@ -32,8 +32,7 @@ Result<SweptNames> swept_names(const Scenario& scenario) {
   SweptNames names{std::move(judged).value(), {}};
   const auto session = make_session(scenario.setup);
   for (const PropertyState& state : session.value()->properties()) {
-    const bool known =
-        std::find(names.judged.begin(), names.judged.end(), state.name) != names.judged.end();
+    const bool known = contains(names.judged, state.name);
     const bool is_ignored = !is_claimed(scenario, state.name) &&
                             expected_of(scenario, state.name) != PropertyStatus::violated;
     if (known || is_ignored || state.kind == PropertyKind::sometimes) continue;
@@ -67,8 +66,7 @@ Phrase expected_headline(const SweptNames& names, const SweepHeader& header,
   std::size_t most = 0;
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const auto& expected = names.expected;
-    const bool counts =
-        std::find(expected.begin(), expected.end(), header.properties[i]) != expected.end();
+    const bool counts = contains(expected, header.properties[i]);
     if (counts && (most == 0 || totals.violated[i] > totals.violated[most - 1])) most = i + 1;
   }
   return plural(
@@ -106,12 +104,10 @@ void describe_sweep(JobResult& result, const SweptNames& swept, const SweepDrive
   }
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
-    const auto is_in = [&](const std::vector<std::string>& names) {
-      return std::find(names.begin(), names.end(), name) != names.end();
-    };
     Phrase text = property_total_text(header, totals, i);
-    if (is_in(swept.expected)) text += phrase(", as expected");
-    if (is_in(header.unclaimed) && !is_in(header.sometimes)) text += phrase(", not claimed");
+    if (contains(swept.expected, name)) text += phrase(", as expected");
+    if (contains(header.unclaimed, name) && !contains(header.sometimes, name))
+      text += phrase(", not claimed");
     result.coverage.push_back({supplied(words(name)), text});
   }
   result.coverage.push_back(

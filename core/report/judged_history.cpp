@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/error_text.h"
+#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/history/linearizability/explanation.h"
 #include "core/history/linearizability/history_from_file.h"
@@ -25,10 +26,6 @@ using check::Ruling;
 using check::Workload;
 
 constexpr std::size_t unpacked_bytes_max = std::size_t{256} << 20;
-
-bool is_in(const std::vector<std::string>& names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
 
 // What gzip packed; other bytes as they are.
 Result<std::string> unpacked(std::string bytes, const std::string& source) {
@@ -72,7 +69,7 @@ Status check_consistency(const std::string& consistency, bool transactions, bool
   std::vector<std::string> known;
   if (transactions) known = check::isolation_levels();
   if (delays) known = {"linearizable"};
-  if (is_in(known, consistency)) return Done{};
+  if (contains(known, consistency)) return Done{};
   if (transactions && check::isolation_level_named(consistency)) return Done{};
   if (known.empty())
     return Error{"--consistency applies only to histories of transactions, sets and counters"};
@@ -148,7 +145,7 @@ Status judge_levels(JudgedHistory& judged, const check::RecordedHistory& recorde
   judged.model = history.value().lists ? "list-append" : "rw-register";
   judged.consistency =
       check::isolation_level_named(question.consistency).value_or("strict-serializable");
-  const bool valid = !is_in(judgement.excluded, judged.consistency);
+  const bool valid = !contains(judgement.excluded, judged.consistency);
   judged.ruling = valid ? Ruling::linearizable : Ruling::not_linearizable;
   history.value().warnings.append_to(judged.warnings);
   judgement.warnings.append_to(judged.warnings);
@@ -209,7 +206,7 @@ std::optional<ObjectKind> object_of_model(const std::string& model) {
 }
 
 Status check_model(const std::string& model) {
-  if (model.empty() || is_in(judged_models(), model)) return Done{};
+  if (model.empty() || contains(judged_models(), model)) return Done{};
   return Error{"--model " + model + ": there is no such model; " +
                expected_choices(model, judged_models())};
 }

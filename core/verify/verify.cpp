@@ -6,6 +6,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/error_text.h"
+#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/base/node_semantics.h"
 #include "core/programs/recording/recording.h"
@@ -66,14 +67,10 @@ constexpr std::uint64_t undecided_runs_max = 8;
 constexpr std::uint64_t checker_turn_work = 250;
 constexpr std::int64_t memory_shares = 3;  // the fuzzer and the two model checkers
 
-bool is_listed(const std::vector<std::string>& names, std::string_view name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
-
 bool is_requested(const Scenario& scenario, const VerifyRequest& request,
                   const PropertyState& state) {
   return request.properties.empty() ? is_verified_by_default(scenario, state)
-                                    : is_listed(request.properties, state.name);
+                                    : contains(request.properties, state.name);
 }
 
 Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scenario,
@@ -95,7 +92,7 @@ Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scena
     property.is_violation_expected = expected_of(scenario, state.name) == PropertyStatus::violated;
   }
   for (const std::string& name : request.properties) {
-    if (!is_listed(known, name)) return Error{unknown_name(phrase("property"), name, known)};
+    if (!contains(known, name)) return Error{unknown_name(phrase("property"), name, known)};
   }
   for (const PropertyState& state : initial.value()->properties()) {
     if (is_requested(scenario, request, state)) return properties;
@@ -634,7 +631,7 @@ class Verifier {
     report_.handlers_not_run = fuzz::handlers_not_in(coverage, initial.protocol());
     for (std::size_t i = 0; i < initial.properties().size(); ++i) {
       const std::string_view name = initial.properties()[i].name;
-      if (is_listed(report_.random.not_reached, name) &&
+      if (contains(report_.random.not_reached, name) &&
           single_faults_->tally().properties[i].runs == 0)
         report_.not_reached.emplace_back(name);
     }
@@ -711,7 +708,7 @@ Result<VerifyReport> verify_as_in_node(Scenario scenario, const VerifyRequest& r
 bool is_verified_by_default(const Scenario& scenario, const PropertyState& state) {
   const std::optional<PropertyStatus> expected = expected_of(scenario, state.name);
   if (state.kind == PropertyKind::sometimes)
-    return is_listed(scenario.claims, state.name) && expected != PropertyStatus::violated;
+    return contains(scenario.claims, state.name) && expected != PropertyStatus::violated;
   return is_claimed(scenario, state.name) && expected != PropertyStatus::open;
 }
 

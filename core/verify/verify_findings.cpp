@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/assert.h"
+#include "core/base/lists.h"
 #include "core/run/design_info.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faulty_property.h"
@@ -41,8 +42,7 @@ bool includes(const Proof& proof, const Counterexample& counterexample,
               const check::FaultRules& rules, const Setup& own) {
   const Setup& run = counterexample.found.scenario.setup;
   const auto is_omitted = [&](const Input& entry) {
-    return entry.at_us <= run.until_us &&
-           std::find(run.script.begin(), run.script.end(), entry) == run.script.end();
+    return entry.at_us <= run.until_us && !contains(run.script, entry);
   };
   if (std::any_of(own.script.begin(), own.script.end(), is_omitted)) return false;
   if (proof.is_complete()) return true;
@@ -95,10 +95,7 @@ void VerifyFindings::adopt(VerifiedProperty& property, Counterexample counterexa
 }
 
 VerifiedProperty* VerifyFindings::find(std::string_view name) {
-  for (VerifiedProperty& property : report_.properties) {
-    if (property.name == name) return &property;
-  }
-  return nullptr;
+  return find_named(report_.properties, name);
 }
 
 const check::FaultRules& VerifyFindings::rules_of(const VerifiedProperty& property) const {

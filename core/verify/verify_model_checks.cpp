@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/run/design_info.h"
 #include "core/run/faults/latency_bound.h"
 #include "core/run/script_bundle.h"
@@ -119,9 +120,7 @@ bool has_held(const check::CheckedProperty& property) {
 
 const check::CheckedProperty& checked_as(const check::CheckReport& report,
                                          const VerifiedProperty& property) {
-  return *std::find_if(
-      report.properties.begin(), report.properties.end(),
-      [&](const check::CheckedProperty& one) { return one.name == property.name; });
+  return *find_named(report.properties, property.name);
 }
 
 }  // namespace

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <set>
 
+#include "core/base/lists.h"
+
 namespace netsplit::check {
 namespace {
 
@@ -93,10 +95,6 @@ constexpr Alias aliases[] = {
     {"linearizable", "strict-serializable"},
     {"sequential", "strong-session-serializable"}};
 
-bool is_in(const std::vector<std::string>& names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
-
 // What an anomaly is a case of.
 std::string also(const std::string& anomaly) {
   if (anomaly == "incompatible-order" || anomaly == "dirty-update") return "G1a";
@@ -119,7 +117,7 @@ std::optional<std::string> isolation_level_named(std::string_view name) {
   for (const Alias& alias : aliases) {
     if (alias.name == name) return std::string(alias.level);
   }
-  if (is_in(isolation_levels(), std::string(name))) return std::string(name);
+  if (contains(isolation_levels(), name)) return std::string(name);
   return std::nullopt;
 }
 
@@ -141,10 +139,11 @@ std::vector<std::string> excluded_levels(const std::vector<std::string>& anomali
   for (const Level& level : levels()) {
     const bool directly =
         std::any_of(anomalies.begin(), anomalies.end(), [&](const std::string& anomaly) {
-          return is_in(level.forbids, anomaly) || is_in(level.forbids, also(anomaly));
+          return contains(level.forbids, anomaly) || contains(level.forbids, also(anomaly));
         });
-    const bool by_weaker = std::any_of(level.implies.begin(), level.implies.end(),
-                                       [&](const auto& weaker) { return is_in(excluded, weaker); });
+    const bool by_weaker =
+        std::any_of(level.implies.begin(), level.implies.end(),
+                    [&](const auto& weaker) { return contains(excluded, weaker); });
     if (directly || by_weaker) excluded.emplace_back(level.name);
   }
   return excluded;
@@ -156,9 +155,9 @@ std::vector<std::string> weakest_levels(const std::vector<std::string>& some) {
   for (const Level& level : levels()) {
     const bool covered =
         std::any_of(level.implies.begin(), level.implies.end(),
-                    [&](const auto& w) { return is_in(some, w) || above.count(w) > 0; });
+                    [&](const auto& w) { return contains(some, w) || above.count(w) > 0; });
     if (covered) above.insert(level.name);
-    if (!covered && is_in(some, level.name)) weakest.emplace_back(level.name);
+    if (!covered && contains(some, level.name)) weakest.emplace_back(level.name);
   }
   return weakest;
 }

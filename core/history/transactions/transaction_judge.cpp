@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/history/transactions/dependencies.h"
 #include "core/history/transactions/isolation_level.h"
 #include "core/history/transactions/read_anomalies.h"
@@ -136,9 +137,7 @@ void CycleJudge::report_cycle(const char* name, const char* suffix,
 // These edges are not combined with others. A last-writer-wins store may discard a write in favour
 // of a version that the transaction has already read, and such a store has no write cycle.
 void CycleJudge::search_overwrites() {
-  if (std::any_of(judgement_.anomalies.begin(), judgement_.anomalies.end(),
-                  [](const HistoryFinding& one) { return one.name == "G0"; }))
-    return;
+  if (find_named(judgement_.anomalies, "G0") != nullptr) return;
   const std::vector<std::int32_t> components = graph_.components(overwritten);
   CycleSearch search(graph_);
   std::vector<bool> counted(components.size(), false);
@@ -279,7 +278,7 @@ Result<TransactionJudgement> judge_transactions(const TransactionHistory& histor
        {std::pair("read-atomic", &find_fractured_read),
         std::pair("strong-snapshot-isolation", &find_version_conflict)}) {
     const std::vector<std::string> excluded = excluded_levels(names);
-    if (std::find(excluded.begin(), excluded.end(), level) != excluded.end()) continue;
+    if (contains(excluded, level)) continue;
     if (std::optional<HistoryFinding> finding = find(history, writes)) {
       names.push_back(finding->name);
       judgement.anomalies.push_back(std::move(*finding));

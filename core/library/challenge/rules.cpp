@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/error_text.h"
+#include "core/base/lists.h"
 #include "core/library/challenge/answer.h"
 #include "core/library/challenge/editable_code.h"
 #include "core/library/challenge/moves.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/programs/maelstrom/checks.h"
 #include "core/programs/maelstrom/explanation.h"
@@ -79,15 +80,10 @@ Anomaly& add_anomaly(Results& results, Anomaly::Check check, std::string name,
 }
 
 void Results::warn(const std::string& warning) {
-  if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end())
-    warnings.push_back(warning);
+  if (!contains(warnings, warning)) warnings.push_back(warning);
 }
 
-const Anomaly* Results::find(const std::string& name) const {
-  const auto found = std::find_if(anomalies.begin(), anomalies.end(),
-                                  [&](const Anomaly& anomaly) { return anomaly.name == name; });
-  return found != anomalies.end() ? &*found : nullptr;
-}
+const Anomaly* Results::find(const std::string& name) const { return find_named(anomalies, name); }
 
 Results results_of(const Journal& journal, const TestOptions& options) {
   Results results;

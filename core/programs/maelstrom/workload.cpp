@@ -5,6 +5,8 @@
 #include <iterator>
 #include <set>
 
+#include "core/base/lists.h"
+
 namespace netsplit::maelstrom {
 namespace {
 
@@ -207,9 +209,8 @@ const std::vector<WorkloadInfo>& workloads() {
 }
 
 const WorkloadInfo& workload_info(const TestOptions& options) {
-  const auto found = std::find_if(workloads().begin(), workloads().end(),
-                                  [&](const auto& info) { return info.name == options.workload; });
-  NETSPLIT_ASSERT(found != workloads().end());
+  const WorkloadInfo* found = find_named(workloads(), options.workload);
+  NETSPLIT_ASSERT(found != nullptr);
   return *found;
 }
 

@@ -1,7 +1,6 @@
 #include "core/search/check/model_check.h"
 
-#include <algorithm>
-
+#include "core/base/lists.h"
 #include "core/run/faulty_property.h"
 #include "core/sim/activity/recovery.h"
 
@@ -11,11 +10,10 @@ bool ModelCheck::may_recover(const Session& run, std::size_t property) const {
   const PropertyState& state = run.properties()[property];
   if (state.kind != PropertyKind::finally || state.standing != PropertyStatus::violated)
     return false;
-  const auto is_in = [&](const std::vector<std::string>& names) {
-    return std::find(names.begin(), names.end(), state.name) != names.end();
-  };
   // A scenario that expects a violation refers to its own end.
-  if (is_in(options_.expected_violations) && !is_in(options_.hold_in_time)) return false;
+  if (contains(options_.expected_violations, state.name) &&
+      !contains(options_.hold_in_time, state.name))
+    return false;
   const SearchControl control = control_.with_grace_period();
   const std::unique_ptr<Session> continued = run.clone();
   const RunOutcome outcome = judge_run(*continued, property, [&] { return control.should_stop(); });

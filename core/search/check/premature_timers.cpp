@@ -5,14 +5,12 @@
 #include <set>
 #include <span>
 
+#include "core/base/lists.h"
+
 namespace netsplit::check {
 namespace {
 
 using TimerKey = FairGraph::Key;
-
-bool has_key(std::span<const TimerKey> keys, TimerKey key) {
-  return std::find(keys.begin(), keys.end(), key) != keys.end();
-}
 
 struct TimerAge {
   Time oldest_us = 0;  // when the run leaves the state
@@ -29,7 +27,7 @@ std::map<FairGraph::StateId, TimerAge> ages_of(const FairGraph& graph, const Loo
   for (const FairGraph::EdgeId id : edges) {
     const FairGraph::Edge& edge = graph.edge(id);
     TimerAge& source = ages[edge.source];
-    if (!has_key(graph.obligations(edge.source), timer) || has_key(graph.fulfilled(id), timer))
+    if (!contains(graph.obligations(edge.source), timer) || contains(graph.fulfilled(id), timer))
       continue;
     source.successors.push_back(edge.target);
     ++ages[edge.target].unvisited_edges;

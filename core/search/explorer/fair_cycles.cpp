@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/assert.h"
+#include "core/base/lists.h"
 
 namespace netsplit::check {
 
@@ -47,10 +48,6 @@ using EdgeId = FairGraph::EdgeId;
 using Key = FairGraph::Key;
 
 constexpr std::uint32_t none = UINT32_MAX;
-
-bool contains(std::span<const Key> keys, Key key) {
-  return std::find(keys.begin(), keys.end(), key) != keys.end();
-}
 
 // The obligations that every state of these edges has, and that none of the edges fulfils.
 std::vector<Key> unmet_obligations(const FairGraph& graph, std::span<const EdgeId> edges) {

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/lists.h"
 #include "core/run/faulty_property.h"
 #include "core/sim/activity/activity.h"
 #include "core/sim/activity/recovery.h"
@@ -16,10 +17,6 @@ namespace {
 constexpr std::int64_t shrink_runs_max = 20'000;
 constexpr std::uint64_t shrink_work_max = 1'500'000;
 constexpr int shown_rounds = 3;  // of a run that stays busy
-
-bool has_entry(const Setup& run, const Input& entry) {
-  return std::find(run.script.begin(), run.script.end(), entry) != run.script.end();
-}
 
 // Every attempt to shrink a liveness violation runs to the same end, which a polling loop can make
 // expensive. Returns an early time for the end of the faults if the run is that long.
@@ -142,8 +139,8 @@ bool tidy_finding(check::Shrinker& shrinker, const Setup& own, const check::Faul
     const auto is_missing = [&](const Input& entry) {
       const bool may_go =
           entry.action == Action::request && shrinker.kind() == PropertyKind::always;
-      return !may_go && entry.at_us <= candidate.until_us && !has_entry(candidate, entry) &&
-             has_entry(found, entry);
+      return !may_go && entry.at_us <= candidate.until_us && !contains(candidate.script, entry) &&
+             contains(found.script, entry);
     };
     return (has_links_of(own) || has_links_of(found)) &&
            std::none_of(own.script.begin(), own.script.end(), is_missing) &&

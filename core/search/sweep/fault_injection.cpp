@@ -4,6 +4,7 @@
 #include <bit>
 #include <set>
 
+#include "core/base/lists.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/random_requests.h"
 #include "core/search/sweep/varied_script.h"
@@ -215,9 +216,7 @@ class Storm {
       if (input.action == Action::pause) note(paused);
       if (input.action == Action::clock_drift) note(drifting);
       if (!takes_node_down(input.action)) continue;
-      if (!plan_.permanent_crashes ||
-          std::find(usual_.script.begin(), usual_.script.end(), input) != usual_.script.end())
-        note(down);
+      if (!plan_.permanent_crashes || contains(usual_.script, input)) note(down);
     }
     if (cut) {
       Input heal;

@@ -1,9 +1,8 @@
 #include "core/search/sweep/sweep.h"
 
-#include <algorithm>
-
 #include "core/base/error_text.h"
 #include "core/base/hash.h"
+#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/programs/recording/recording.h"
 #include "core/search/sweep/varied_script.h"
@@ -41,7 +40,7 @@ Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertySt
   std::vector<SweptProperty> properties;
   std::vector<std::string> known;
   for (const PropertyState& state : states) {
-    const bool named = std::find(judged.begin(), judged.end(), state.name) != judged.end();
+    const bool named = contains(judged, state.name);
     if (named && !is_judged_in_each_run(state.kind)) {
       return Error{
           phrase("\"{}\" is a reachability property, which a single run cannot violate; choose a "
@@ -53,7 +52,7 @@ Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertySt
     known.emplace_back(state.name);
   }
   for (const std::string& name : judged) {
-    if (std::find(known.begin(), known.end(), name) != known.end()) continue;
+    if (contains(known, name)) continue;
     return Error{unknown_name(phrase("property"), name, known)};
   }
   return properties;
@@ -93,11 +92,10 @@ std::optional<Sweep> Sweep::told_by(const std::vector<std::string>& properties,
   Sweep told = *this;
   told.properties_.clear();
   for (const std::string& name : properties) {
-    const auto found = std::find_if(properties_.begin(), properties_.end(),
-                                    [&](const SweptProperty& one) { return one.name == name; });
-    if (found == properties_.end()) return std::nullopt;
+    const SweptProperty* found = find_named(properties_, name);
+    if (found == nullptr) return std::nullopt;
     told.properties_.push_back(*found);
-    told.properties_.back().judged = std::find(judged.begin(), judged.end(), name) != judged.end();
+    told.properties_.back().judged = contains(judged, name);
   }
   return told;
 }

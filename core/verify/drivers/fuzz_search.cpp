@@ -1,9 +1,9 @@
 #include "core/verify/drivers/fuzz_search.h"
 
-#include <algorithm>
 #include <memory>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/scenario/registry.h"
 
 namespace netsplit {
@@ -43,10 +43,7 @@ Result<FuzzCounterexample> shrunk_counterexample(const Scenario& scenario,
       found_scenario(scenario, shrunk.setup, shrunk_title(scenario, finding.property),
                      finding.kind == PropertyKind::always);
   if (!found) return found.failure();
-  const std::vector<PropertyState>& states = found.value().properties;
-  PropertyState violation = *std::find_if(states.begin(), states.end(), [&](const auto& state) {
-    return state.name == finding.property;
-  });
+  PropertyState violation = *find_named(found.value().properties, finding.property);
   return FuzzCounterexample{std::move(found).value(), std::move(violation), shrunk.finished};
 }
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/lists.h"
 #include "core/base/node_semantics.h"
 #include "core/run/design_info.h"
 #include "core/run/faults/fault_entries.h"
@@ -32,13 +33,6 @@ constexpr std::uint64_t finding_replay_seeds = 8;
 // pending timers have been due.
 constexpr int aftermath_rounds = 4;
 constexpr std::uint64_t aftermath_steps_max = 3'000;
-
-const PropertyState* state_named(const Session& run, std::string_view name) {
-  for (const PropertyState& state : run.properties()) {
-    if (state.name == name) return &state;
-  }
-  return nullptr;
-}
 
 std::int64_t requests_in(const Setup& run) {
   return std::count_if(run.script.begin(), run.script.end(),
@@ -233,7 +227,7 @@ class FindingReplayer {
         edited_(edited),
         after_(after),
         control_(control),
-        kind_(state_named(before, finding_.property)->kind),
+        kind_(find_named(before.properties(), finding_.property)->kind),
         limits_{finding_replay_seeds, replay_spare_steps + replay_steps_factor * before.steps()},
         judge_(edited, finding_.property, limits_.steps, control) {}
 
@@ -294,7 +288,7 @@ class FindingReplayer {
     if (saved.manual && kind_ != PropertyKind::always &&
         trace_hash_of(saved) == trace_hash_of(finding_.saved.setup)) {
       const std::unique_ptr<Session> run = make_session(saved).value();
-      const PropertyState* state = state_named(*run, finding_.property);
+      const PropertyState* state = find_named(run->properties(), finding_.property);
       if (state && finish_run(*run, control_) && state->standing == PropertyStatus::violated) {
         violation_ = {finding_.property, kind_, saved};
         return {{saved, {}, {}}, true, false};
@@ -331,7 +325,7 @@ class FindingReplayer {
 
   Phrase why_not_placed(const EditedFinding& carried, const FaultReplay& replayed) const {
     const Setup& found = finding_.saved.setup;
-    if (state_named(after_, finding_.property) == nullptr)
+    if (find_named(after_.properties(), finding_.property) == nullptr)
       return phrase("The design no longer has the property {}.", {supplied(finding_.property)});
     if (!carried.loss.empty()) return carried.loss;
     if (found.manual || edited_.setup.manual)
@@ -372,7 +366,8 @@ class FindingReplayer {
     }
     const check::FaultRules rules(edited_.fault_model.value_or(check::default_fault_model()),
                                   edited_.setup);
-    const auto place = state_named(after_, finding_.property) - after_.properties().data();
+    const auto place =
+        find_named(after_.properties(), finding_.property) - after_.properties().data();
     const Phrase why =
         why_vacuous({edited_, after_, rules, judge_.coverage()}, static_cast<std::size_t>(place));
     return why.empty() ? why : phrase("The property was not tested: {}.", {why});
@@ -398,7 +393,7 @@ bool depends_on_sorted_keys(const FindingReplay& replay, const Session& edited,
       has_node_semantics(run.defaults))
     return false;
   add_node_semantics(run.defaults);
-  const PropertyKind kind = state_named(edited, replay.property)->kind;
+  const PropertyKind kind = find_named(edited.properties(), replay.property)->kind;
   return !fuzz::is_confirmed({replay.property, kind, run}, make_session, control);
 }
 
@@ -413,7 +408,7 @@ Result<FindingReplay> replay_finding(const Scenario& design, const Scenario& fou
   if (!before) return before.failure();
   const Result<std::unique_ptr<Session>> after = make_session(edited.setup);
   if (!after) return after.failure();
-  if (state_named(*before.value(), property) == nullptr)
+  if (find_named(before.value()->properties(), property) == nullptr)
     return Error{phrase("The design no longer has the property {}.", {supplied(property)})};
   if (!finish_run(*before.value(), control)) return stopped;
 

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/lists.h"
 #include "core/library/challenge/editable_code.h"
 #include "core/scenario/meters.h"
 #include "core/scenario/registry.h"
@@ -157,9 +158,7 @@ class FixGrader {
     if (!report) return graded_as(Outcome::rejected, report.error());
     if (const VerifiedProperty* violated = first_violated_in(report.value())) {
       const FoundScenario& found = violated->counterexample->found;
-      const auto state =
-          std::find_if(found.properties.begin(), found.properties.end(),
-                       [&](const PropertyState& one) { return one.name == violated->name; });
+      const PropertyState* state = find_named(found.properties, violated->name);
       if (violated->counterexample->source == Counterexample::Source::variation)
         reason_of_violation = phrase("The fix fails when the requests come at other times.");
       return failure_with(std::move(reason_of_violation), *state, found.scenario.setup);

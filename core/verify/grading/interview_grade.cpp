@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/base/rng.h"
 #include "core/explain/call_cards.h"
 #include "core/library/challenge/answer.h"
@@ -209,8 +210,7 @@ Grade grade_answer(const Scenario& reference, const Answer& answer, const Search
   while (own->steps() < run_steps_max && own->step(nullptr)) {
   }
   for (const std::string& name : round.properties) {
-    const auto has_name = [&](const PropertyState& state) { return state.name == name; };
-    if (std::none_of(own->properties().begin(), own->properties().end(), has_name))
+    if (find_named(own->properties(), name) == nullptr)
       return graded_as(Outcome::rejected,
                        phrase("The design no longer has the property {}.", {name}));
   }
