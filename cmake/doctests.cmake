@@ -101,7 +101,7 @@ endif()
 add_library(test_support STATIC ${support_sources})
 netsplit_test_options(test_support)
 set_source_files_properties(tests/core/source_rules_test.cpp tests/script/coverage_test.cpp tests/script/released_code_test.cpp
-  tests/ui/phrases_test.cpp PROPERTIES
+  tests/ui/commands_test.cpp tests/ui/phrases_test.cpp PROPERTIES
   COMPILE_DEFINITIONS NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 # netsplit_doctest(name tier target option...): the same test cases, in the tier's program and in doctests-selected.

@@ -1,11 +1,15 @@
 // The table of commands: what keys, menus, tools and the palette read.
 #include <doctest/doctest.h>
 
+#include <fstream>
+#include <regex>
 #include <set>
+#include <sstream>
 #include <string>
 
 #include "tests/ui/harness.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/workspace.h"
 
 namespace netsplit::ui::commands_test {
 namespace {
@@ -46,6 +50,40 @@ TEST_CASE("commands: each is found by its name and argument, and has words where
     if (command.title != nullptr) CHECK(!title_of(command).empty());
   }
   CHECK(find_command("no such thing") == nullptr);
+}
+
+TEST_CASE("commands: the manual and the table list the same commands") {
+  // A playground's screen carries these out itself, so the table has no rows for them.
+  const std::set<std::string> of_playground{"heal_everything", "next_move", "remedy", "replay"};
+  std::set<std::string> implemented = of_playground;
+  for (const Command& command : commands()) {
+    if (command.act != nullptr) implemented.emplace(command.name);
+  }
+
+  std::ostringstream file;
+  file << std::ifstream(NETSPLIT_SOURCE_DIR "/docs/window-commands.md").rdbuf();
+  const std::string manual = file.str();
+  const std::size_t begin = manual.find("## Commands");
+  std::istringstream lines(manual.substr(begin, manual.find("### Screenshots") - begin));
+  const std::regex name_in_code("`([a-z_]+)[^`]*`");
+  std::set<std::string> documented;
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with("| `")) continue;
+    const std::string cell = line.substr(0, line.find(" | "));
+    for (std::sregex_iterator at(cell.begin(), cell.end(), name_in_code), end; at != end; ++at)
+      documented.insert((*at)[1]);
+  }
+
+  for (const std::string& name : documented)
+    CHECK_MESSAGE(implemented.contains(name), name, " is documented, but is no command");
+  for (const std::string& name : implemented)
+    CHECK_MESSAGE(documented.contains(name), name, " is missing from docs/window-commands.md");
+
+  Harness window;
+  REQUIRE(window.app->open_scenario("play-fencing"));
+  Workspace& workspace = window.app->workspace();
+  for (const std::string& name : of_playground)
+    CHECK_MESSAGE(workspace.screen->command(workspace, name, "on").has_value(), name);
 }
 
 TEST_CASE("commands: an unknown word as the argument is an error that lists the known words") {
