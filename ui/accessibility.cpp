@@ -109,9 +109,7 @@ void write_network(JsonBuilder& out, const Workspace& workspace) {
        i < std::min({moment.messages.size(), workspace.network.messages.size(), listed_max}); ++i) {
     const MessageView& message = moment.messages[i];
     out.open('{').key("id").number(static_cast<std::int64_t>(message.id));
-    out.key("label").text(i < moment.labels.size()
-                              ? moment.labels[i].text()
-                              : message_name(session.protocol().messages[message.kind].name));
+    out.key("label").text(moment.message_text(session, i));
     out.key("from")
         .text(session.node_name(message.from))
         .key("to")

@@ -107,12 +107,9 @@ App::App(Host host)
   const bool first_visit = !take_kept(*workspace_);
   const std::string& chosen = workspace_->saved.language;
   workspace_->speak(language_of(chosen.empty() ? workspace_->host.language : chosen));
-  if (workspace_->open_scenario(first_scenario)) {
-    workspace_->hints.shown = first_visit;
-  } else if (!library().empty()) {
-    (void)workspace_->open_scenario(library().front().id);
-  }
-  NETSPLIT_ASSERT(workspace_->open());
+  const Status opened = workspace_->open_scenario(first_scenario);
+  NETSPLIT_ASSERT(opened.ok());
+  workspace_->hints.shown = first_visit;
   workspace_->run_screen.reset();  // the user has not chosen this run
   workspace_->link_due_s = 1e18;
   workspace_->keep_address();
@@ -266,8 +263,6 @@ std::string App::picture() {
 std::string App::snapshot() {
   return picture::to_svg(window_picture(*workspace_, ImGui::GetIO().DisplaySize));
 }
-
-Result<std::string> App::share_link() { return workspace_->share_link(); }
 
 void App::command(std::string_view name, std::string_view argument) {
   workspace_->command(name, argument);

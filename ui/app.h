@@ -77,9 +77,6 @@ class App {
   // The whole window as SVG, for a host that has no graphics context. Requires: between two frames.
   std::string snapshot();
 
-  // Errors: when the run does not fit into a link.
-  Result<std::string> share_link();
-
   // Tab, from a page whose own controls go on where the window's end: false there.
   bool tab(bool back);
 

@@ -293,7 +293,7 @@
   // What the picture has shapes and signs for, a line for each part of it.
   function show_legend(parts) {
     set_list(by_id('mirror-legend'), parts, () => element('li'), (item, part) => {
-      const rows = part.rows.map((row) => row.text + (row.names ? ' (' + row.names + ')' : ''));
+      const rows = part.rows.map((row) => row.text);
       set_text(item, part.title + ': ' + rows.join(', '));
     });
   }

@@ -193,7 +193,7 @@ TEST_CASE("desktop: pasting opens links, addresses, scenarios and scripts, and n
   const Folder folder;
   Window window("lamport");
   const std::string lamport = window.shown();
-  const std::string link = window.app->share_link().value();
+  const std::string link = window.app->workspace().share_link().value();
   window.paste("\n" + scenario_titled("Pasted"));
   CHECK(window.title() == "Pasted - Netsplit");
   window.paste(" https://example.org/lab/" + link + "\n");
@@ -219,7 +219,7 @@ TEST_CASE("desktop: an argument is a file even if its name looks like a link") {
   {
     Window window("take #v1.2.json");
     CHECK(window.title() == "take #v1.2.json - Netsplit");
-    link = window.app->share_link().value();
+    link = window.app->workspace().share_link().value();
   }
   CHECK(Window("https://example.org/" + link).title() == "Numbered - Netsplit");
   const Window wrong("no-such-experiment");
@@ -288,7 +288,7 @@ TEST_CASE("desktop: each save of a design replays its finding, also one from the
     window.does("check_set:seconds=1");
     window.does("verify");
     await(window, "as_found");
-    link = window.app->share_link().value();
+    link = window.app->workspace().share_link().value();
   }
   Window window("shop.js", false, link);
   await(window, "as_found");

@@ -163,7 +163,7 @@ TEST_CASE("closing stage: the lab shows the same run, and its link keeps the exe
   REQUIRE(window.press("action.pause"));
   REQUIRE(window.press("guide.lab"));
   CHECK(window.seen()["view"] == "lab");
-  REQUIRE(window.app->open_link(window.app->share_link().value()));
+  REQUIRE(window.app->open_link(window.app->workspace().share_link().value()));
   window.frames(5);
   REQUIRE(window.press("learn"));
   CHECK(window.seen()["lesson"]["title"] == "Safe?");

@@ -172,7 +172,7 @@ TEST_CASE("playgrounds: a link to half an hour with chaos is short and opens the
   window.frames();
   const json shared = window.seen();
   CHECK(mentions(shared["live"]["feed"], "Chaos: "));
-  const std::string link = window.app->share_link().value();
+  const std::string link = window.app->workspace().share_link().value();
   CHECK(link.size() < 500);
 
   open(window, "lock-fenced");
@@ -199,7 +199,7 @@ TEST_CASE("playgrounds: a timed fault ends in a link and in a branch, and is und
   condition_at(60'000'000);
   window.app->command("suggestion:2");  // s2 and s3 crash for 10 s
   window.app->command("pause");
-  const std::string link = window.app->share_link().value();
+  const std::string link = window.app->workspace().share_link().value();
   CHECK(condition_at(69'000'000) == "down");
   CHECK(condition_at(71'000'000) == "up");
   window.app->command("undo");
@@ -394,7 +394,7 @@ TEST_CASE("compare: a share link and a picture keep the comparison") {
   window.app->command("compare", "fencing=token");
   window.frames(3);
   CHECK(window.app->picture().find("fencing = token") != std::string::npos);
-  const std::string link = window.app->share_link().value();
+  const std::string link = window.app->workspace().share_link().value();
   open(window, "2pc-commit");
   REQUIRE(window.app->open_link(link).ok());
   window.frames(3);

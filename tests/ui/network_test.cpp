@@ -333,7 +333,7 @@ TEST_CASE("node: where it is dragged to is remembered, and the link takes it alo
   const auto moved = window.node("bob");
   CHECK(moved["x"].get<double>() == doctest::Approx(bob["x"].get<double>() + 60).epsilon(0.02));
   CHECK(moved["selected"] == false);
-  const std::string link = window.app->share_link().value();
+  const std::string link = window.app->workspace().share_link().value();
   window.app->command("open", "lock-fenced");
   window.frames(2);
   REQUIRE(window.app->open_link(link));

@@ -157,7 +157,7 @@ TEST_CASE("recording: a lesson step can still be added and shared") {
   window.key(ImGuiKey_T);
   window.frames(3);
   CHECK(window.seen()["toast"] == "");
-  const Result<std::string> link = window.app->share_link();
+  const Result<std::string> link = window.app->workspace().share_link();
   REQUIRE(link.ok());
   window.app->command("open", "lock-gc-pause");
   REQUIRE(window.app->open_link(link.value()).ok());

@@ -232,8 +232,8 @@ TEST_CASE("window: a shared run opens as the same run and says so") {
     CHECK(window.seen()["toast_tone"] == "good");
     link = window.copied;
     CHECK(window.fragment == link);
-    REQUIRE(window.app->share_link().ok());
-    CHECK(window.app->share_link().value() == link);
+    REQUIRE(window.app->workspace().share_link().ok());
+    CHECK(window.app->workspace().share_link().value() == link);
   }
   Harness other;
   REQUIRE(other.app->open_link(link).ok());
@@ -246,7 +246,7 @@ TEST_CASE("window: a shared run opens as the same run and says so") {
 
 TEST_CASE("window: a link whose run went otherwise says between which events") {
   Harness window;
-  const auto shared = decode_share_link(window.app->share_link().value());
+  const auto shared = decode_share_link(window.app->workspace().share_link().value());
   REQUIRE(shared.ok());
   ShareLink link = shared.value();
   REQUIRE(link.marks.size() > 10);

@@ -27,7 +27,7 @@ void read_node(const NodeView& seen, NodeShown& node) {
 
 }  // namespace
 
-bool WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId selected,
+void WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId selected,
                             bool playing) {
   const bool compare = !playing;
   const bool new_run = generation != generation_;
@@ -54,7 +54,7 @@ bool WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId
     step_ = timeline.cursor_step();
   }
   const bool compare_now = compare && !compared_;
-  if (!moved && selected == selected_ && !compare_now) return moved;
+  if (!moved && selected == selected_ && !compare_now) return;
 
   inspected = selected;
   if (selected != selected_ || fresh) before = {};
@@ -62,12 +62,12 @@ bool WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId
   const bool same_node = view.id == selected && !fresh;
   selected_ = selected;
   compared_ = compare;
-  if (selected == nobody) return moved;
+  if (selected == nobody) return;
   view = timeline.session().node_excerpt(selected, inspected_items_max);
   if (!compare) {
     // While playing, what was there before the last change is known without going back.
     if (same_node && !(last == view.state)) before = last;
-    return moved;
+    return;
   }
   before = view.state;
   const std::uint64_t step = timeline.cursor_step();
@@ -80,7 +80,6 @@ bool WorldSnapshot::refresh(Timeline& timeline, std::uint64_t generation, NodeId
     timeline.seek_step(step);
     if (between) timeline.seek_time(looking_us);
   }
-  return moved;
 }
 
 void WorldSnapshot::take_nodes(const Session& session, bool fresh) {

@@ -70,10 +70,9 @@ struct WorldSnapshot {
   // drawn, named and healed as one partition.
   const Island* wall_across(const LinkShown& link) const;
 
-  // True when anything was taken anew.
   // While `playing`, the state before is what was last seen, because going back would cost too
   // much.
-  bool refresh(Timeline& timeline, std::uint64_t generation, NodeId selected, bool playing);
+  void refresh(Timeline& timeline, std::uint64_t generation, NodeId selected, bool playing);
   // Takes effect with the next refresh().
   void set_detail(const LessonDetail& detail);
   const LessonDetail& detail() const { return detail_; }

@@ -10,10 +10,7 @@ namespace {
 
 void code_button(Workspace& workspace, Column& column, std::string_view label) {
   const ButtonLook look{.icon = Icon::code, .label = label, .left = true, .type = Type::caption};
-  const bool large = workspace.touch || workspace.places.form == Form::narrow;
-  const Rect row = column.take(button_height(look, column.width(), px(large ? 44 : 30)));
-  if (button(workspace.controls, "code.open", row, look)) workspace.command("code", {});
-  column.skip(6);
+  command_row(workspace, column, "code.open", look, "code");
 }
 
 // The library's own script, unchanged, needs no word of caution before its lesson.

@@ -14,14 +14,6 @@ namespace {
 
 constexpr std::size_t staging_keys_max = 9;
 
-void command_row(Workspace& workspace, Column& column, std::string_view name,
-                 const ButtonLook& look, std::string_view command) {
-  const bool is_large = workspace.touch || workspace.places.form == Form::narrow;
-  const Rect row = column.take(button_height(look, column.width(), px(is_large ? 44 : 30)));
-  if (button(workspace.controls, name, row, look)) workspace.command(command, {});
-  column.skip(6);
-}
-
 void key_moments(Workspace& workspace, Column& column) {
   if (workspace.scenario.stagings.empty()) return;
   column.skip(6);
@@ -40,6 +32,14 @@ void key_moments(Workspace& workspace, Column& column) {
 }
 
 }  // namespace
+
+void command_row(Workspace& workspace, Column& column, std::string_view name,
+                 const ButtonLook& look, std::string_view command) {
+  const bool is_large = workspace.touch || workspace.places.form == Form::narrow;
+  const Rect row = column.take(button_height(look, column.width(), px(is_large ? 44 : 30)));
+  if (button(workspace.controls, name, row, look)) workspace.command(command);
+  column.skip(6);
+}
 
 void lesson_button(Workspace& workspace, Column& column) {
   if (workspace.scenario.lesson.empty()) return;

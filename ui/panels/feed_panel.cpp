@@ -17,8 +17,6 @@ std::string feed_time_text(const Scene& scene, Time at_us) {
   return clock_text(at_us, scene.scenario.speed_ppm < 1'000'000 && at_us < minutes(1) ? 2 : 0);
 }
 
-}  // namespace
-
 // A sentence that begins with a node's name keeps the spelling of that name.
 std::string feed_text(const Scene& scene, const FeedEntry& entry) {
   std::string text = translated(entry.sentence);
@@ -26,6 +24,8 @@ std::string feed_text(const Scene& scene, const FeedEntry& entry) {
   const std::string first_word = text.substr(0, text.find_first_of(" ':"));
   return scene.session().find_node(first_word) == nobody ? capitalized(text) : text;
 }
+
+}  // namespace
 
 std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count) {
   std::vector<FeedEntry> entries = scene.feed.latest(*scene.timeline, count, scene.moment.detail());

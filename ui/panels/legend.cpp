@@ -25,9 +25,42 @@ void log_sample(ImDrawList* list, ImVec2 c) {
   }
 }
 
-void link_sample(ImDrawList* list, const LegendRow& row, ImVec2 c) {
+// `usual` is the first shape that the experiment has, or nothing if its nodes are cards.
+void node_sample(ImDrawList* list, Sign sign, std::optional<Shape> usual, ImVec2 c) {
+  Condition condition = Condition::up;
+  if (sign == Sign::paused) condition = Condition::paused;
+  if (sign == Sign::down) condition = Condition::down;
+  if (sign == Sign::absent) condition = Condition::absent;
+  if (!usual) {
+    viz::Card card;
+    if (sign == Sign::violating_node) card.value = viz::bad({});
+    return draw_card_frame(list, {c.x - px(17), c.y - px(10), px(34), px(20)}, card, condition,
+                           sign == Sign::leader);
+  }
+  symbols::node(list, *usual, condition, c, px(10), px(1.6f));
+  symbols::condition(list, condition, c, px(9));
+  if (sign == Sign::leader) symbols::leader(list, *usual, c, px(10));
+  if (sign == Sign::violating_node) symbols::violation(list, *usual, condition, c, px(10));
+}
+
+void sample(ImDrawList* list, const LegendRow& row, std::optional<Shape> usual, ImVec2 c) {
   const ImVec2 half{px(sign_width_css / 2 - 2), 0};
   switch (row.sign) {
+    case Sign::role:
+      return node_sample(list, row.sign, static_cast<Shape>(row.which), c);
+    case Sign::leader:
+    case Sign::violating_node:
+    case Sign::paused:
+    case Sign::down:
+    case Sign::absent:
+      return node_sample(list, row.sign, usual, c);
+    case Sign::token:
+      return symbols::token(list, c, "7");
+    case Sign::log:
+      return log_sample(list, c);
+    case Sign::inbox:
+      return symbols::inbox(list, c - ImVec2(px(20), 0),
+                            {c.x - px(11), c.y - px(8), px(28), px(16)});
     case Sign::link:
       return draw::line(list, c - half, c + half, palette().link, px(1.8f));
     case Sign::cut:
@@ -48,67 +81,12 @@ void link_sample(ImDrawList* list, const LegendRow& row, ImVec2 c) {
       const float width = cells::width(clock, {});
       return cells::draw(list, {c.x - width / 2, c.y - px(8), width, px(16)}, clock, {}, 0);
     }
-    default:
+    case Sign::lost:
       return symbols::lost(list, c, 0.9f, 1);
-  }
-}
-
-void mark_sample(ImDrawList* list, Sign sign, ImVec2 c) {
-  switch (sign) {
-    case Sign::token:
-      return symbols::token(list, c, "7");
-    case Sign::inbox:
-      return symbols::inbox(list, c - ImVec2(px(20), 0),
-                            {c.x - px(11), c.y - px(8), px(28), px(16)});
     case Sign::violation:
       return symbols::bad_flag(list, c, px(7.5f), Icon::cross, palette().vermilion);
     case Sign::input:
       return symbols::input(list, c, false, false);
-    default:
-      return log_sample(list, c);
-  }
-}
-
-// `usual` is the first shape that the experiment has, or nothing if its nodes are cards.
-void node_sample(ImDrawList* list, Sign sign, std::optional<Shape> usual, ImVec2 c) {
-  Condition condition = Condition::up;
-  if (sign == Sign::paused) condition = Condition::paused;
-  if (sign == Sign::down) condition = Condition::down;
-  if (sign == Sign::absent) condition = Condition::absent;
-  if (!usual) {
-    viz::Card card;
-    if (sign == Sign::violating_node) card.value = viz::bad({});
-    return draw_card_frame(list, {c.x - px(17), c.y - px(10), px(34), px(20)}, card, condition,
-                           sign == Sign::leader);
-  }
-  symbols::node(list, *usual, condition, c, px(10), px(1.6f));
-  symbols::condition(list, condition, c, px(9));
-  if (sign == Sign::leader) symbols::leader(list, *usual, c, px(10));
-  if (sign == Sign::violating_node) symbols::violation(list, *usual, condition, c, px(10));
-}
-
-void sample(ImDrawList* list, const LegendRow& row, std::optional<Shape> usual, ImVec2 c) {
-  switch (row.sign) {
-    case Sign::role:
-      return node_sample(list, row.sign, static_cast<Shape>(row.which), c);
-    case Sign::leader:
-    case Sign::violating_node:
-    case Sign::paused:
-    case Sign::down:
-    case Sign::absent:
-      return node_sample(list, row.sign, usual, c);
-    case Sign::link:
-    case Sign::cut:
-    case Sign::cut_one_way:
-    case Sign::region:
-    case Sign::message:
-    case Sign::carried_token:
-    case Sign::carried_vector:
-    case Sign::carried_timestamp:
-    case Sign::lost:
-      return link_sample(list, row, c);
-    default:
-      return mark_sample(list, row.sign, c);
   }
 }
 

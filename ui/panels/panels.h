@@ -115,6 +115,9 @@ void play_row(Workspace& workspace, const Rect& rect);
 void told_line(const Scene& scene, const Rect& rect);
 void short_play_row(Workspace& workspace, const Rect& rect);
 
+// A button as wide as the column.
+void command_row(Workspace& workspace, Column& column, std::string_view name,
+                 const ButtonLook& look, std::string_view command);
 // Leads to the lesson screen. Draws nothing if the scenario has no lesson.
 void lesson_button(Workspace& workspace, Column& column);
 // The scenario's summary, its lesson's button, its key moments and the experiment that follows it.
@@ -131,7 +134,6 @@ struct FeedLine {
   std::uint64_t step = 0;
   std::string time, text;
 };
-std::string feed_text(const Scene& scene, const FeedEntry& entry);
 // The latest entries up to the cursor, newest first.
 std::vector<FeedLine> feed_lines(Scene& scene, std::size_t count);
 // Returns the step of the line that was pressed. Draws nothing while the feed is empty.

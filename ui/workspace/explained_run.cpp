@@ -60,12 +60,16 @@ Explanation explanation_of(const Scene& scene, const PropertyState* violated,
   const bool is_whole = !scene.is_live() && timeline.cursor_us() == 0;
   const std::uint64_t last_step = is_whole ? timeline.head().steps() : timeline.cursor_step();
   if (scene.sequence.shows_every_message) options.detail = ExplainOptions::Detail::every_message;
-  return explain_run(
-      timeline.head(), timeline.trace(), violated, last_step,
-      [&](Time time_us) {
-        return time_us > 0 ? timeline.at(time_us - 1) : make_session(timeline.setup()).value();
-      },
-      options);
+  return explain_timeline(timeline, timeline.trace(), violated, last_step, options);
+}
+
+Explanation explain_timeline(const Timeline& timeline, const Trace& trace,
+                             const PropertyState* violated, std::uint64_t last_step,
+                             const ExplainOptions& options) {
+  const auto session_before = [&](Time time_us) {
+    return time_us > 0 ? timeline.at(time_us - 1) : make_session(timeline.setup()).value();
+  };
+  return explain_run(timeline.head(), trace, violated, last_step, session_before, options);
 }
 
 void open_sequence(Workspace& workspace) {

@@ -10,7 +10,8 @@
 
 namespace netsplit {
 struct Scenario;
-}
+class Timeline;
+}  // namespace netsplit
 
 namespace netsplit::ui {
 
@@ -27,6 +28,10 @@ Explanation explanation_of(const Scene& scene);
 Explanation explanation_of(const Scene& scene, const PropertyState* violated,
                            ExplainOptions options);
 
+// Explains the trace, which is the timeline's own or an altered copy, up to `last_step`.
+Explanation explain_timeline(const Timeline& timeline, const Trace& trace,
+                             const PropertyState* violated, std::uint64_t last_step,
+                             const ExplainOptions& options = {});
 // Opens the sequence diagram if the run is a counterexample or a failing recording.
 void open_on_violation(Workspace& workspace);
 void open_sequence(Workspace& workspace);

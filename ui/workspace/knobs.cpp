@@ -7,6 +7,7 @@
 
 #include "core/base/names.h"
 #include "core/library/library.h"
+#include "ui/analysis/message_label.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
@@ -38,24 +39,15 @@ std::vector<std::int64_t> round_values_near(const ParameterInfo& info, std::int6
 }  // namespace
 
 std::string short_duration_text(Time duration_us) {
-  std::string text = format_time_for_people(duration_us);
-  if (duration_us >= seconds(1) && duration_us < minutes(1)) {
-    const std::size_t unit = text.rfind(' ');
-    std::size_t end = text.find_last_not_of('0', unit - 1);
-    if (text[end] != '.') ++end;
-    text.erase(end, unit - end);
-  }
-  return with_decimal_sign(std::move(text));
+  const std::string text = format_time_for_people(duration_us);
+  const bool is_in_seconds = duration_us >= seconds(1) && duration_us < minutes(1);
+  return with_decimal_sign(is_in_seconds ? without_zeros(text) : text);
 }
 
 std::string percent_text(std::int64_t ppm) {
-  std::string text = std::to_string(ppm / ppm_per_percent);
-  if (const std::int64_t rest = ppm % ppm_per_percent; rest != 0) {
-    std::string digits = std::to_string(ppm_per_percent + rest).substr(1);
-    while (digits.back() == '0') digits.pop_back();
-    text += "." + digits;
-  }
-  return with_decimal_sign(text) + " %";
+  const std::string decimals = std::to_string(ppm_per_percent + ppm % ppm_per_percent).substr(1);
+  const std::string text = std::to_string(ppm / ppm_per_percent) + "." + decimals;
+  return with_decimal_sign(without_zeros(text)) + " %";
 }
 
 std::string field_text(const ParameterInfo& info, std::int64_t value) {

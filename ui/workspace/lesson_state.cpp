@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/library/course.h"
+#include "core/run/input_words.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/original_run.h"
@@ -68,6 +69,16 @@ bool points_at(const Scene& scene, Highlight::Kind kind, std::string_view name) 
   if (step == nullptr) return false;
   return std::any_of(step->highlight.begin(), step->highlight.end(),
                      [&](const Highlight& one) { return one.kind == kind && one.name == name; });
+}
+
+std::string task_words(const Scene& scene, const LessonStep& step) {
+  if (!step.button.empty()) return std::string(translated(scene.scenario, step.button));
+  const Task& task = *step.wait;
+  if (task.input) return translated(describe_input(*task.input, scene.session()));
+  const ParameterInfo* info = find_setting(scene.session().protocol(), task.parameter);
+  if (info == nullptr) return {};
+  return t("Set {} to {}",
+           {translated_name(info->name), translated_name(format_parameter(*info, task.value))});
 }
 
 const RevealedAnswer* truth_of(const Scene& scene, std::size_t index) {

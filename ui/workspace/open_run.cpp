@@ -11,6 +11,7 @@
 #include "core/programs/recording/recording.h"
 #include "core/run/generator_switch.h"
 #include "core/scenario/lessons/lesson_reader.h"
+#include "ui/analysis/message_label.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {
@@ -126,12 +127,7 @@ std::string speed_text(double speed) {
                        : speed >= 0.1 ? 2
                                       : static_cast<int>(std::ceil(-std::log10(speed))) + 1;
   std::snprintf(text, sizeof text, "%.*f", std::min(decimals, 6), speed);
-  std::string out = text;
-  if (out.find('.') != std::string::npos) {
-    while (out.back() == '0') out.pop_back();
-    if (out.back() == '.') out.pop_back();
-  }
-  return with_decimal_sign(out) + "\xC3\x97";
+  return with_decimal_sign(without_zeros(text)) + "\xC3\x97";
 }
 
 std::string clock_text(Time time_us, int decimals) {

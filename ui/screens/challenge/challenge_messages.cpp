@@ -9,6 +9,7 @@
 #include "core/scenario/registry.h"
 #include "ui/analysis/lesson_detail.h"
 #include "ui/screens/challenge/challenge_play.h"
+#include "ui/workspace/explained_run.h"
 #include "ui/workspace/scene.h"
 
 namespace netsplit::ui {
@@ -61,12 +62,9 @@ void add_undelivered_messages(Explanation& explanation, const Scene& scene) {
 
 Explanation explain_messages_so_far(const Scene& scene) {
   const Timeline& timeline = *scene.timeline;
-  Explanation explanation = explain_run(
-      timeline.head(), timeline.trace(), nullptr, timeline.cursor_step(),
-      [&](Time time_us) {
-        return time_us > 0 ? timeline.at(time_us - 1) : make_session(timeline.setup()).value();
-      },
-      {.detail = ExplainOptions::Detail::main_messages});
+  Explanation explanation =
+      explain_timeline(timeline, timeline.trace(), nullptr, timeline.cursor_step(),
+                       {.detail = ExplainOptions::Detail::main_messages});
   show_all_nodes(explanation, scene.session());
   for (ExplainedStep& step : explanation.steps) {
     if (!step.is_message()) continue;

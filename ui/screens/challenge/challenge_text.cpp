@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <cmath>
+
 #include "ui/screens/lesson/lesson_frame.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

@@ -9,6 +9,7 @@
 #include "ui/diagrams/sequence/sequence_captions.h"
 #include "ui/screens/lesson/evidence.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/explained_run.h"
 
 namespace netsplit::ui {
 namespace {
@@ -129,14 +130,11 @@ bool has_design_stage(const Scene& scene) {
 
 Explanation explain_design_step(const Scene& scene) {
   const Timeline& timeline = *scene.timeline;
-  const auto session_before = [&](Time time_us) {
-    return time_us > 0 ? timeline.at(time_us - 1) : make_session(timeline.setup()).value();
-  };
   // A step with a verdict is about the outcome, so its diagram ends with the last effect.
   const Trace trace =
       evidence_of(scene).empty() ? trace_with_messages_held(timeline) : timeline.trace();
-  Explanation explanation = explain_run(timeline.head(), trace, highlighted_violation(scene),
-                                        timeline.cursor_step(), session_before);
+  Explanation explanation =
+      explain_timeline(timeline, trace, highlighted_violation(scene), timeline.cursor_step());
   explanation.left_out = {};
   explanation.code.clear();
   for (const Highlight& highlight : scene.scenario.lesson[step_index(scene)].highlight) {
