@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/error_text.h"
+#include "core/base/lists.h"
 #include "core/run/input_options.h"
 #include "core/scenario/setup_json.h"
 #include "core/scenario/switch_json.h"

@@ -1,8 +1,7 @@
 #include "core/scenario/setup_json.h"
 
-#include <algorithm>
-
 #include "core/base/error_text.h"
+#include "core/base/lists.h"
 
 namespace netsplit {
 namespace {

@@ -32,15 +32,6 @@ std::vector<std::string> names_of(const std::vector<Info>& infos) {
   return names;
 }
 
-// Null if there is none of that name.
-template <class Info>
-const Info* find_named(const std::vector<Info>& infos, std::string_view name) {
-  for (const Info& info : infos) {
-    if (info.name == name) return &info;
-  }
-  return nullptr;
-}
-
 std::int64_t read_parameter(const JsonCursor& at, const ParameterInfo& info);
 Json parameter_json(const ParameterInfo& info, std::int64_t value);
 

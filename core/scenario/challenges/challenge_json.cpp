@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/error_text.h"
+#include "core/base/lists.h"
 #include "core/scenario/challenges/interview_json.h"
 #include "core/scenario/lessons/lesson_json.h"
 

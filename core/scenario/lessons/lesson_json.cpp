@@ -5,6 +5,7 @@
 #include <array>
 
 #include "core/base/error_text.h"
+#include "core/base/lists.h"
 #include "core/scenario/lessons/design_lesson.h"
 #include "core/scenario/lessons/highlights.h"
 

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/scenario/playgrounds/live_status.h"
 #include "core/scenario/setup_json.h"
