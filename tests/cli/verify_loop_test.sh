@@ -94,6 +94,8 @@ if script -qec true /dev/null >/dev/null 2>&1 </dev/null; then # util-linux's sy
   on_terminal ""
   count 0 "#v1."
   prints "characters; --link prints it"
+  TERM=xterm NO_COLOR='' on_terminal "--page $page"
+  prints "Link: $(printf '\033')]8;;$page#v1."
   on_terminal --link
   prints "Link: #v1."
 else
