@@ -2,11 +2,10 @@
 // that irregularity. The cause is the simplest one whose probes differ in the same place and way.
 import { reference_run } from 'netsplit/parts/outcomes.js';
 import { is_response } from './app_outcome.js';
-import { same_second } from '../simulation/provider.js';
 import { closest_differences, event_orders, numbers_to, request_orders } from './references.js';
-import { race_of } from '../simulation/sender.js';
 
 /** @typedef {import("./app_outcome.js").Run} Run */
+/** @typedef {import("../simulation/sender.js").Step} Step */
 /** @typedef {import("netsplit/parts/comparison.js").Difference} Difference */
 /** @typedef {import("./references.js").Test & { calls: number[] }} Test  with the number of each request's calls */
 /**
@@ -48,10 +47,10 @@ const differences_of = (run, history, test) =>
   );
 
 // A probe has only the events up to its last one, so all runs of a test share their probes.
-/** @type {(order: number[], test: Test) => string[]} */
+/** @type {(order: Step[], test: Test) => string[]} */
 const signatures_of_probe = (order, test) =>
   JSON.parse(
-    netsplitHost.remembered(`probe ${order}`, () => {
+    netsplitHost.remembered(`probe ${JSON.stringify(order)}`, () => {
       /** @type {Run & { history: object }} */
       const run = reference_run('early', test.requests(order));
       for (const place of Object.keys(run.places).filter(is_response))
@@ -62,13 +61,16 @@ const signatures_of_probe = (order, test) =>
     }),
   );
 
-/** @type {(first: number, second: number, test: Test) => number[]} */
+/** @type {(first: number, second: number, test: Test) => Step[]} */
 const races_of = (first, second, { calls }) =>
-  numbers_to(Math.min(Math.max(calls[first - 1], 1), stalls_max)).map((count) =>
-    race_of(first, second, count - 1),
-  );
+  numbers_to(Math.min(Math.max(calls[first - 1], 1), stalls_max)).map((count) => ({
+    kind: 'race',
+    first,
+    second,
+    calls: count - 1,
+  }));
 
-/** @type {(run: Run, history: History, test: Test) => Record<string, () => number[][]>} */
+/** @type {(run: Run, history: History, test: Test) => Record<string, () => Step[][]>} */
 const probes_of = ({ deliveries }, { created, is_irregular }, test) => {
   const all = numbers_to(deliveries.length);
   const repeated = all.filter((number) => deliveries[number - 1] > 1);
@@ -124,9 +126,9 @@ export const judge = (run, history, test) => {
     .map(([cause]) => cause);
   const probes = probes_of(run, history, test);
   const fault = involved.find((cause) => !(cause in probes));
-  const is_shown_by = (/** @type {number[]} */ order) =>
+  const is_shown_by = (/** @type {Step[]} */ order) =>
     signatures_of_probe(order, test).includes(signature_of(difference));
-  if (shared > 0 && is_shown_by([same_second(shared), ...numbers_to(shared)]))
+  if (shared > 0 && is_shown_by([{ kind: 'same_second', number: shared }, ...numbers_to(shared)]))
     return { difference, cause: 'handlesReordering', involved };
   // Without a fault, only a race is left, so its many probes are not needed.
   const cause = involved.find(

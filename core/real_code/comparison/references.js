@@ -1,5 +1,5 @@
 // Lists the reference runs that could explain a run of a project, and compares the run with them. An
-// order is the list of values that Sender.submit gets in a reference run.
+// order is the list of steps that Sender.submit gets in a reference run.
 import { columns_of, ids_in, quoted, sentence, text_of } from 'netsplit/parts/comparison.js';
 import { random_words } from 'netsplit/parts/generated_values.js';
 import {
@@ -9,15 +9,15 @@ import {
   reference_run,
 } from 'netsplit/parts/outcomes.js';
 import { is_response } from './app_outcome.js';
-import { moving_dates, next_day } from '../simulation/provider.js';
 import { delivery_of, number_of } from '../simulation/sender.js';
-import { expiry_of_keys } from '../simulation/users.js';
 
 /** @typedef {import("./app_outcome.js").Run} Run */
+/** @typedef {import("../simulation/sender.js").Step} Step */
+/** @typedef {import("netsplit/parts/outcomes.js").Requests} Requests */
 /** @typedef {import("netsplit/parts/comparison.js").Difference} Difference */
 /**
  * @typedef {object} Test
- * @property {(order: number[]) => number[][]} requests  of the reference run with this order
+ * @property {(order: Step[]) => Requests} requests  of the reference run with this order
  * @property {import("netsplit/parts/comparison.js").Rules} rules
  * @property {number[]} choosers  the requests whose outcome depends on a random choice
  */
@@ -29,13 +29,16 @@ const early_deliveries = 5; // whose random choices are tried, beside those of t
 /** @param {number} count */
 export const numbers_to = (count) => Array.from({ length: count }, (unused, i) => i + 1);
 
-/** @type {(order: number[], value: number, from?: number) => number[][]} */
+/** @type {(order: Step[], value: Step, from?: number) => Step[][]} */
 const with_inserted = (order, value, from = 0) =>
   numbers_to(order.length + 1 - from).map((offset) => [
     ...order.slice(0, from + offset - 1),
     value,
     ...order.slice(from + offset - 1),
   ]);
+
+/** @type {(step: Step, number: number) => boolean} */
+const is_request = (step, number) => typeof step === 'number' && number_of(step) === number;
 
 // The orders in which events overtake only events about other objects. Those with fewer moved events
 // come first, and all with one moved event are listed.
@@ -60,9 +63,12 @@ const independent_orders = (count, keeps_order) => {
   return [...orders.values()];
 };
 
+/** @type {(upTo: number) => Step} */
+const create = (upTo) => ({ kind: 'create', upTo });
+
 // A handler that retrieves an object gets its current state, even if it handles the events in order.
 // These are all the ways in which Stripe can be ahead of it.
-/** @type {(event: number, created: number, count: number) => number[][]} */
+/** @type {(event: number, created: number, count: number) => Step[][]} */
 const orders_with_lead = (event, created, count) =>
   event > count
     ? [[]]
@@ -70,7 +76,7 @@ const orders_with_lead = (event, created, count) =>
         .filter((lead) => lead >= Math.max(event, created))
         .flatMap((lead) =>
           orders_with_lead(event + 1, lead, count).map((rest) => [
-            ...(lead > Math.max(event, created) ? [-lead] : []),
+            ...(lead > Math.max(event, created) ? [create(lead)] : []),
             event,
             ...rest,
           ]),
@@ -113,20 +119,23 @@ export const order_dependent_places = (count, test) => [
   ),
 ];
 
-/** @type {(count: number, history: { shared: number, day: number }, test: Test) => number[][]} */
+/** @type {(count: number, history: { shared: number, day: number }, test: Test) => Step[][]} */
 export const event_orders = (count, { shared, day }, test) => {
+  /** @type {Step[][]} */
   const orders = independent_orders(count, test.rules.keeps_order).filter(
     (order) => !drops_event(order, numbers_to(count), test),
   );
   if (reference_run('early', test.requests(orders[0])).retrieves) {
-    orders.push(...orders.map((order) => [-count, ...order]));
+    orders.push(...orders.map((order) => [create(count), ...order]));
     if (count <= mixed_orders_events_max)
       orders.push(...orders_with_lead(1, 0, count).slice(1, -1));
   }
   // If the dates of the events move with the clock, a date that the handler stores may differ a little.
   return (
-    day > 0 ? orders.flatMap((order) => with_inserted(order, next_day).reverse()) : orders
-  ).map((order) => (shared > 0 ? [moving_dates, ...order] : order));
+    day > 0
+      ? orders.flatMap((order) => with_inserted(order, { kind: 'next_day' }).reverse())
+      : orders
+  ).map((order) => (shared > 0 ? [{ kind: 'moving_dates' }, ...order] : order));
 };
 
 // Every order of the requests, with each unsuccessful one either made or left out.
@@ -142,13 +151,15 @@ const orders_of = (numbers, successes) => [
 ];
 
 // If time has passed in the run, it may also pass between the requests of a reference run.
-/** @type {(run: Run, history: { waited_s: number, has_expiry: boolean }) => number[][]} */
+/** @type {(run: Run, history: { waited_s: number, has_expiry: boolean }) => Step[][]} */
 export const request_orders = ({ deliveries, successes }, { waited_s, has_expiry }) => {
   const orders = orders_of(
     numbers_to(deliveries.length).filter((number) => deliveries[number - 1] > 0),
     successes,
   );
-  const wait = [...(has_expiry ? [expiry_of_keys] : []), ...(waited_s > 0 ? [-waited_s] : [])];
+  /** @type {Step[]} */
+  const wait = has_expiry ? [{ kind: 'expire_keys' }] : [];
+  if (waited_s > 0) wait.push({ kind: 'wait', seconds: waited_s });
   return [
     ...orders,
     ...(wait.length > 0
@@ -171,23 +182,23 @@ export const makes_choice = (number, { requests, rules }) =>
   );
 
 // A request may have the random numbers of any delivery that was sent before its first acknowledgement.
-/** @type {(order: number[], run: Run, choosers: number[]) => number[][]} */
+/** @type {(order: Step[], run: Run, choosers: number[]) => Step[][]} */
 const with_random_numbers = ([first, ...rest], run, choosers) => {
   if (first === undefined) return [[]];
-  const sent = !choosers.includes(first)
-    ? 1
-    : (run.acknowledged.find(([value]) => number_of(value) === first)?.[1] ??
-      run.deliveries[first - 1]);
+  const orders = with_random_numbers(rest, run, choosers);
+  if (typeof first !== 'number' || !choosers.includes(first))
+    return orders.map((others) => [first, ...others]);
+  const sent =
+    run.acknowledged.find(([value]) => number_of(value) === first)?.[1] ??
+    run.deliveries[first - 1];
   const values = numbers_to(sent)
     .filter((one) => one <= early_deliveries || one >= sent - 1)
     .map((one) => delivery_of(first, one));
-  return with_random_numbers(rest, run, choosers).flatMap((others) =>
-    values.map((value) => [value, ...others]),
-  );
+  return orders.flatMap((others) => values.map((value) => [value, ...others]));
 };
 
 // A random value that an acknowledged delivery has stored must survive, if it does so in the reference run.
-/** @type {(run: Run, order: number[], test: Test) => Difference[]} */
+/** @type {(run: Run, order: Step[], test: Test) => Difference[]} */
 const replaced_values = ({ places, former, acknowledged }, order, { requests }) => {
   const kept = JSON.stringify(
     Object.entries(places).filter(([place]) => !place.endsWith('()') && !is_response(place)),
@@ -201,9 +212,7 @@ const replaced_values = ({ places, former, acknowledged }, order, { requests }) 
           (value) =>
             reference_run(
               'early',
-              requests(
-                order.map((one) => (one > 0 && number_of(one) === number_of(own) ? value : one)),
-              ),
+              requests(order.map((one) => (is_request(one, number_of(own)) ? value : one))),
             ).places,
         );
         const words = gone.filter((word) => !JSON.stringify(with_other).includes(word));
@@ -229,9 +238,9 @@ const replaced_values = ({ places, former, acknowledged }, order, { requests }) 
 
 // If the first response was lost, a user gets the response to a duplicate. That may say something else,
 // but must have the same generated ids.
-/** @type {(order: number[], run: Run, test: Test) => number[][]} */
+/** @type {(order: Step[], run: Run, test: Test) => Step[][]} */
 const with_duplicates = (order, { deliveries, successes }, { requests }) => {
-  /** @type {(one: number[], number: number) => string} */
+  /** @type {(one: Step[], number: number) => string} */
   const ids_for = (one, number) =>
     String(
       [
@@ -248,7 +257,7 @@ const with_duplicates = (order, { deliveries, successes }, { requests }) => {
           const repeated = with_inserted(
             one,
             number,
-            one.findIndex((value) => value > 0 && number_of(value) === number) + 1,
+            one.findIndex((step) => is_request(step, number)) + 1,
           );
           return [
             one,
@@ -260,13 +269,13 @@ const with_duplicates = (order, { deliveries, successes }, { requests }) => {
 };
 
 // Returns the differences from the reference run that is most like the run.
-/** @type {(run: Run, orders: number[][], test: Test) => Difference[]} */
+/** @type {(run: Run, orders: Step[][], test: Test) => Difference[]} */
 export const closest_differences = (run, orders, test) => {
-  const compare = (/** @type {number[][]} */ requests) =>
+  const compare = (/** @type {Requests} */ requests) =>
     differences_from_run(run.places, requests, test.rules);
-  const compare_responses = (/** @type {number[][]} */ requests) =>
+  const compare_responses = (/** @type {Requests} */ requests) =>
     compare(requests).filter(({ place }) => is_response(place));
-  const closest_of = (/** @type {number[][]} */ candidates) =>
+  const closest_of = (/** @type {Step[][]} */ candidates) =>
     fewest_differences(candidates.map(test.requests), (requests) => {
       const order = requests.map(([, value]) => value);
       const found = compare(requests);

@@ -1,18 +1,19 @@
 // The provider of webhooks: it creates the test's events in order, and retries each until it is
 // acknowledged. As Stripe, it also answers requests to the API, whose objects are in
-// core/real_code/stripe_model.mjs.
+// test_file/stripe_model.mjs.
 import { late_s, other_serials_min } from 'netsplit/parts/generated_values.js';
 import { Sender, is_disturbed, number_of, start_s } from './sender.js';
 
 export const event_distance_us = 5_000_000;
 const clock_hours_max = 10;
 
-// In a reference run, these values give an event the second of an earlier one, begin the day of the last
-// retries, and move the dates of the events with the clock. Other negative values only create the
-// events up to that number.
-export const same_second = (/** @type {number} */ number) => -50 - number;
-export const next_day = -98;
-export const moving_dates = -99;
+/**
+ * @typedef {{ kind: 'create', upTo: number } // creates events without delivering them
+ *   | { kind: 'same_second', number: number } // gives an event the second of an earlier one
+ *   | { kind: 'next_day' } // begins the day of the last retries
+ *   | { kind: 'moving_dates' } // moves the dates of the events with the clock
+ * } Preparation
+ */
 
 export class Provider extends Sender {
   static options = { ...Sender.options, summaries: [] };
@@ -55,11 +56,11 @@ export class Provider extends Sender {
   }
 
   /** @type {Sender["prepareReference"]} */
-  prepareReference(ctx, value) {
-    if (value === moving_dates) this._dates_move = true;
-    else if (value === next_day) this._day = 1;
-    else if (value < same_second(0)) this._shared = same_second(0) - value;
-    else this._created = Math.max(this._created, -value);
+  prepareReference(ctx, step) {
+    if (step.kind === 'moving_dates') this._dates_move = true;
+    if (step.kind === 'next_day') this._day = 1;
+    if (step.kind === 'same_second') this._shared = step.number;
+    if (step.kind === 'create') this._created = Math.max(this._created, step.upTo);
   }
 
   /** @param {number} number */

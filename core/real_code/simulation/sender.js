@@ -20,18 +20,18 @@ const clock_offsets_ms = {
   ordinary: 10_000,
 };
 
-// A reference run is a list of integers. This one is a request with the random numbers of a delivery.
+/**
+ * A step of a reference run. A number is a request, with the random numbers of a delivery. The
+ * requests of a race start together, or else the first one stalls after that many calls, while the
+ * second one runs.
+ * @typedef {number | { kind: 'race', first: number, second: number, calls: number } | Preparation} Step
+ * @typedef {import('./provider.js').Preparation | import('./users.js').Preparation} Preparation
+ */
+
 /** @type {(number: number, delivery: number) => number} */
 export const delivery_of = (number, delivery) => number + 100 * (delivery - 1);
 /** @param {number} value */
 export const number_of = (value) => value % 100;
-
-// This one is a race. The requests start together, or else the first one stalls after that many
-// calls, while the second one runs. A subclass gives a meaning to the other negative values.
-const races_from = 10_000_000;
-/** @type {(first: number, second: number, calls: number) => number} */
-export const race_of = (first, second, calls) =>
-  -(races_from + 10_000 * calls + 100 * first + second);
 
 /** @param {{ _disturbed: string[], _retried?: boolean }} response */
 export const is_disturbed = (response) =>
@@ -48,7 +48,10 @@ export class Sender extends Service {
     serverErrors: false,
     process: 'fresh',
   };
-  static requests = { submit: { value: 1 } };
+  // In a reference run, the value is a step as JSON.
+  static get requests() {
+    return { submit: { value: netsplitHost.referenceRun ? '' : 1 } };
+  }
   static responseTimeout = '20s';
   // After the last rejection, the sender waits this long for one more attempt; 0 if it makes none.
   static lastRetryDelay = 0;
@@ -66,18 +69,18 @@ export class Sender extends Service {
   _responses = [];
   _turns = { given: 0, ended: 0 };
 
-  /** @type {OnAsync<{ value: number }>} */
+  /** @type {OnAsync<{ value: any }>} */
   async submit(ctx, { value }) {
     if (!netsplitHost.referenceRun) return this.begin(ctx, value);
     const turn = this._turns.given++;
     await ctx.until(() => this._turns.ended === turn);
-    if (value > 0)
-      this._responses.push({ number: number_of(value), ...(await this.request(ctx, value)) });
-    else if (value > -races_from) await this.prepareReference(ctx, value);
+    /** @type {Step} */
+    const step = JSON.parse(value);
+    if (typeof step === 'number')
+      this._responses.push({ number: number_of(step), ...(await this.request(ctx, step)) });
+    else if (step.kind !== 'race') await this.prepareReference(ctx, step);
     else {
-      const [calls, first, second] = [10_000, 100, 1].map(
-        (unit) => Math.floor((-value - races_from) / unit) % 100,
-      );
+      const { first, second, calls } = step;
       const stalled = this.request(ctx, first, '', calls);
       if (calls > 0) await ctx.sleep('1s');
       await Promise.all([stalled, this.request(ctx, second)]);
@@ -87,7 +90,7 @@ export class Sender extends Service {
 
   /** @type {(ctx: Context, value: number) => void} Starts the deliveries of a request. */
   begin() {}
-  /** @type {(ctx: Context, value: number) => void | Promise<void>} */
+  /** @type {(ctx: Context, step: Preparation) => void | Promise<void>} */
   prepareReference() {}
   /** @type {(number: number, delivery: number) => { now: number, day?: number, shift?: number }} */
   timeOf() {

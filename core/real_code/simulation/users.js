@@ -4,8 +4,8 @@ import { is_success } from '../comparison/success.js';
 import { Sender, is_disturbed, number_of, start_s } from './sender.js';
 
 const turn_us = 2_000_000;
-// In a reference run, this value lets the keys of Redis expire. A smaller value is a wait in seconds.
-export const expiry_of_keys = -2;
+
+/** @typedef {{ kind: 'expire_keys' } | { kind: 'wait', seconds: number }} Preparation */
 
 export class Users extends Sender {
   static responseTimeout = '50s';
@@ -32,9 +32,9 @@ export class Users extends Sender {
   }
 
   /** @type {Sender["prepareReference"]} */
-  async prepareReference(ctx, value) {
-    if (value === expiry_of_keys) await /** @type {any} */ (ctx.parts).redis.expireAll();
-    else this._waited_s -= value;
+  async prepareReference(ctx, step) {
+    if (step.kind === 'expire_keys') await /** @type {any} */ (ctx.parts).redis.expireAll();
+    if (step.kind === 'wait') this._waited_s += step.seconds;
   }
 
   timeOf() {

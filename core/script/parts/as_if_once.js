@@ -4,7 +4,7 @@ import {
 } from "./outcomes.js";
 
 /** @typedef {import("./comparison.js").Outcome} Outcome */
-/** @typedef {{ request: number[], is_confirmed: boolean }} ClientCall */
+/** @typedef {{ request: [node: number, value: number], is_confirmed: boolean }} ClientCall */
 
 const calls_max = 5;
 
@@ -41,7 +41,7 @@ const calls_of = (world) => named_nodes(world).flatMap(([, node]) =>
       .map((value) => ({ request: [node.id, value], is_confirmed: node.confirmed.includes(value) })));
 
 // Every order of the calls, with each unconfirmed call either made or left out.
-/** @type {(calls: ClientCall[]) => number[][][]} */
+/** @type {(calls: ClientCall[]) => ClientCall["request"][][]} */
 const orders_of = (calls) => [
   ...calls.flatMap((first) =>
     orders_of(calls.filter((call) => call !== first)).map((rest) => [first.request, ...rest])),

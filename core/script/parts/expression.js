@@ -1,4 +1,4 @@
-// The conditions of app/sql_database.js, with the three-valued logic of SQL. An expression is an
+// The conditions of released/sql_database.js, with the three-valued logic of SQL. An expression is an
 // array that begins with its operator:
 //   ["and", …], ["or", …], ["not", e]      ["null", column]      ["has", column, element]
 //   ["=", column, value], and "<", "<=", ">", ">="                ["in", columns, tuples]

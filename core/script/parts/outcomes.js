@@ -6,7 +6,7 @@ import { late_s } from "./generated_values.js";
 /** @typedef {import("./comparison.js").Outcome} Outcome */
 /** @typedef {import("./comparison.js").Difference} Difference */
 /** @typedef {import("./comparison.js").Rules} Rules */
-/** @typedef {number[][]} Requests  of a reference run; each is the number of a node, and a value */
+/** @typedef {[node: number, value: any][]} Requests  of a reference run; a value's JSON has no spaces */
 /** @typedef {{ ignore?: string[], mayRepeat?: string[] }} Accepted */
 
 // A name stands for a call if it ends with "()", and otherwise also for all that follows it after a
@@ -46,7 +46,8 @@ const variants = ["early", "other", "late"];
 
 /** @type {(variant: string, requests: Requests) => string} */
 const reference_text = (variant, requests) =>
-  netsplitHost.referenceOutcome([variant, ...requests.map((one) => one.join(":"))].join(" "));
+  netsplitHost.referenceOutcome(
+    [variant, ...requests.map(([node, value]) => `${node}:${JSON.stringify(value)}`)].join(" "));
 
 /** @type {(variant: string, requests: Requests) => any} */
 export const reference_run = (variant, requests) => {

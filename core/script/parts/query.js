@@ -72,7 +72,7 @@ export const conditions_of = (where) => {
   return where;
 };
 
-// A statement of app/sql_database.js has an expression instead of conditions.
+// A statement of released/sql_database.js has an expression instead of conditions.
 /** @type {(row: TableRow | null, where: Conditions) => boolean} */
 export const matches = (row, where) =>
   Array.isArray(where) ? row !== null && truth_of(where, row) === true : row !== null && Object.entries(where).every(([column, wanted]) => {

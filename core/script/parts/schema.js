@@ -13,7 +13,7 @@ const is_names = (list) => Array.isArray(list) && list.every((name) => typeof na
 export const unique_keys = (schema, table) =>
   ["id", schema.unique[table] ?? []].flat().map((key) => {
     const { columns, where = {}, caseless } = is_object(key) ? key : { columns: key };
-    return { columns: [columns].flat(), where, ...Array.isArray(where) && caseless && { caseless } };  // see app/sql_database.js
+    return { columns: [columns].flat(), where, ...Array.isArray(where) && caseless && { caseless } };  // see released/sql_database.js
   });
 
 // Returns null if the key does not apply to the row.
