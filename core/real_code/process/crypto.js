@@ -38,11 +38,9 @@ export const webcrypto = {
   randomUUID,
 };
 
-// Some getters of the module are slow, so all heaps share one copy of its members.
-if (!netsplitShared.has('crypto')) netsplitShared.set('crypto', { ...real });
-
 export const node_crypto = {
-  ...netsplitShared.get('crypto'),
+  // Some getters of the module are slow, so all heaps share one copy of its members.
+  ...netsplitShared.getOrInsertComputed('crypto', () => ({ ...real })),
   ...webcrypto,
   webcrypto,
   randomFillSync,

@@ -38,15 +38,14 @@ const streams_before_requests = new Map();
 function stream_of(seed, place) {
   const streams = host.request?.streams ?? streams_before_requests;
   const name = `${seed} ${place}`;
-  const state = streams.get(name) ?? Int32Array.of(1, 2, 3, 4);
-  if (!streams.has(name)) {
+  return streams.getOrInsertComputed(name, () => {
+    const state = Int32Array.of(1, 2, 3, 4);
     for (const letter of name.padEnd(name.length + 12)) {
       state[1] ^= letter.charCodeAt(0);
       next_word(state);
     }
-    streams.set(name, state);
-  }
-  return state;
+    return state;
+  });
 }
 
 /** @type {(purpose: string) => number} From 0 to 1. The project's own numbers do not depend on it. */

@@ -11,16 +11,14 @@ import { InputError } from '../project/input.mjs';
 /** @typedef {Record<string, any>} Command  host.js lists the kinds */
 
 const runner = realpathSync(fileURLToPath(new URL('runner.mjs', import.meta.url)));
-const permission_flag = ['--permission', '--experimental-permission'].find((flag) =>
-  process.allowedNodeEnvironmentFlags.has(flag),
-);
 const event_s_max = 10;
 
 export class HandlerProcess {
   #child = spawn(
     process.execPath,
     [
-      ...(permission_flag ? [permission_flag, `--allow-fs-read=${runner}`] : []),
+      '--permission',
+      `--allow-fs-read=${runner}`,
       '--no-warnings',
       // Most objects live only as long as one heap, and optimised code would not outlive their classes.
       ...[

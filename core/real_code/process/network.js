@@ -18,13 +18,9 @@ const id_segment = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/; // but not a version
 
 /** @type {(pattern: string, route: string) => boolean} A star stands for any text. */
 const matches = (pattern, route) =>
-  new RegExp(
-    `^${pattern
-      .replace(/\/$/, '')
-      .split('*')
-      .map((part) => part.replace(/\W/g, '\\$&'))
-      .join('.*')}/?$`,
-  ).test(route);
+  new RegExp(`^${pattern.replace(/\/$/, '').split('*').map(RegExp.escape).join('.*')}/?$`).test(
+    route,
+  );
 
 /** @type {(text: string) => unknown} */
 function parsed(text) {

@@ -26,9 +26,6 @@ import { causes } from './sites.js';
 const shared = netsplitShared;
 const plan_count_max = 10_000;
 
-/** @type {<T>(name: string, make: () => T) => T} */
-const once = (name, make) => shared.get(name) ?? shared.set(name, make()).get(name);
-
 /** @type {(bindings: any, options: object) => any} */
 function new_compiler(bindings, options) {
   const [, base64] = shared
@@ -49,11 +46,13 @@ function new_compiler(bindings, options) {
 function shared_compiler({ compiler_bindings }) {
   /** @param {object} options */
   function QueryCompiler(options) {
-    const compiler = once('prisma compiler', () => new_compiler(compiler_bindings(), options));
-    const plans = once('prisma plans', () => new Map());
+    const compiler = shared.getOrInsertComputed('prisma compiler', () =>
+      new_compiler(compiler_bindings(), options),
+    );
+    const plans = shared.getOrInsertComputed('prisma plans', () => new Map());
     const memoised = (/** @type {string} */ method) => (/** @type {string} */ request) => {
       if (plans.size > plan_count_max) plans.clear();
-      return plans.get(request) ?? plans.set(request, compiler[method](request)).get(request);
+      return plans.getOrInsertComputed(request, () => compiler[method](request));
     };
     return { compile: memoised('compile'), compileBatch: memoised('compileBatch'), free() {} };
   }
@@ -62,7 +61,10 @@ function shared_compiler({ compiler_bindings }) {
   return {
     getRuntime: async () => ({ QueryCompiler, __wbg_set_wasm() {} }),
     getQueryCompilerWasmModule: async () =>
-      once('prisma empty module', () => new WebAssembly.Module(Buffer.from(empty, 'base64'))),
+      shared.getOrInsertComputed(
+        'prisma empty module',
+        () => new WebAssembly.Module(Buffer.from(empty, 'base64')),
+      ),
   };
 }
 
@@ -227,7 +229,10 @@ function read_schema({ runtime, schema_json }) {
 /** @type {(parts: Parts) => object} One module serves for all entry points of a generated client. */
 export function prisma_module(parts) {
   const { runtime } = parts;
-  const { schema, data_model, $Enums, constants } = once('prisma schema', () => read_schema(parts));
+  const { schema, data_model, $Enums, constants } = shared.getOrInsertComputed(
+    'prisma schema',
+    () => read_schema(parts),
+  );
   const { DbNull, JsonNull, AnyNull } = runtime;
   const Prisma = {
     ...runtime,

@@ -24,8 +24,7 @@ const sites = new Map();
 /** @param {unknown} name  a client may send EVAL instead of EVALSHA */
 function sites_of(name) {
   const key = String(name).toUpperCase().replace('SHA', '');
-  if (!sites.has(key)) sites.set(key, [undefined]);
-  return /** @type {(Site | undefined)[]} */ (sites.get(key));
+  return sites.getOrInsert(key, [undefined]);
 }
 
 // A client writes a command later than it is called, so project/queued_calls.mjs reports the call.

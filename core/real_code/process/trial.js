@@ -53,7 +53,7 @@ function watched(value, path) {
       if (typeof key === 'symbol' || /^(then|toJSON|_.*)$/.test(key)) return member;
       const own = [...path, Array.isArray(target) ? 0 : key];
       if (typeof member === 'object' && member !== null)
-        return members.get(member) ?? members.set(member, watched(member, own)).get(member);
+        return members.getOrInsertComputed(member, () => watched(member, own));
       if (
         !Array.isArray(target) &&
         typeof member !== 'function' &&

@@ -14,7 +14,7 @@ export class Contents {
   /** @param {unknown} value  which must not change afterwards */
   add(value) {
     const hash = hash_of(value);
-    if (!this.#values.has(hash)) this.#values.set(hash, value);
+    this.#values.getOrInsert(hash, value);
     return hash;
   }
 

@@ -123,9 +123,8 @@ export class PostgresEffects {
 
   /** @type {(session: Session, pattern: RegExp) => boolean} In its statements, or in any function. */
   mentions({ text }, pattern) {
-    if (!this.#matches.has(pattern.source))
-      this.#matches.set(pattern.source, pattern.test(this.#traits.code));
-    return this.#matches.get(pattern.source) || pattern.test(text);
+    const is_in_functions = () => pattern.test(this.#traits.code);
+    return this.#matches.getOrInsertComputed(pattern.source, is_in_functions) || pattern.test(text);
   }
 
   /** @type {(sql: string) => string[]} The sequences that this text or any function may advance. */

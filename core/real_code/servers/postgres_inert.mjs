@@ -52,7 +52,7 @@ export class InertSessions {
       own,
       payloads,
     );
-    if (!this.#payloads.has(state)) this.#payloads.set(state, payloads);
+    this.#payloads.getOrInsert(state, payloads);
     return sessions.length > 0 ? [state] : [];
   }
 

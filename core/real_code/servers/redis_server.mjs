@@ -175,8 +175,7 @@ async function step(redis, state, { commands, watched, database, protocol, now_m
   const names = [...new Set(commands.map(([name]) => name))].join(', ');
   if (!watched && names === 'WATCH') {
     const ids = commands[0].slice(1).map((name) => `${database} ${name}`);
-    for (const id of ids) state.versions.set(id, state.versions.get(id) ?? 0);
-    const versions = ids.map((id) => [id, state.versions.get(id)]);
+    const versions = ids.map((id) => [id, state.versions.getOrInsert(id, 0)]);
     return { result: { reply: '+OK\r\n', versions }, summary: 'OK' };
   }
   const forbidden = commands.find(([name]) => changes_connection.test(name));
