@@ -78,8 +78,8 @@ export const test_file_plugin = (api) => ({
   },
 });
 
-/** @type {(route: string, root: string) => string} An element of the list that process/handlers.js reads. */
-function route_entry(route, root) {
+/** @type {(route: string, root: string, uses_deno: boolean) => string} An element of the list that process/handlers.js reads. */
+function route_entry(route, root, uses_deno) {
   const members = [`load: () => import(${JSON.stringify(route)})`];
   const manifest = join(root, 'package.json');
   if (/[/\\]route\.\w+$/.test(route) && /[/\\]app[/\\]/.test(route)) return `{ ${members} }`;
@@ -87,19 +87,21 @@ function route_entry(route, root) {
   const may_use_express = /["']express["']/.test(
     read_source(route) + (is_file(manifest) ? read_source(manifest) : ''),
   );
-  if (may_use_express && !is_for_deno(route) && !/[/\\]pages[/\\]api[/\\]/.test(route))
+  if (may_use_express && !uses_deno && !/[/\\]pages[/\\]api[/\\]/.test(route))
     members.push(`express: () => require(${JSON.stringify(`netsplit:express:${route}`)})`);
   return `{ ${members} }`;
 }
 
-/** @type {(build: any, project: Project) => void} */
-function provide_project(build, { root, routes, test_file }) {
+/** @type {(build: any, project: Project, for_deno: string[]) => void} */
+function provide_project(build, { root, routes, test_file }, for_deno) {
   build.onResolve({ filter: /^netsplit:/ }, async (/** @type {any} */ { path, kind }) => {
     const [name, route] = path.slice('netsplit:'.length).split(/:(.*)/);
     if (name === 'test' && test_file) return { path: test_file };
     if (name === 'routes')
       return {
-        ...generated(`export const routes = [${routes.map((one) => route_entry(one, root))}];`),
+        ...generated(
+          `export const routes = [${routes.map((one) => route_entry(one, root, for_deno.includes(one)))}];`,
+        ),
         path: 'routes',
       };
     if (name !== 'express') return generated('module.exports = netsplitRunner.data;');
@@ -178,10 +180,11 @@ export async function bundle_project(tools, project, absent = []) {
   const assumptions = [];
   /** @type {OwnFile[]} */
   const own_files = [];
+  const for_deno = routes.filter((route) => is_for_deno(tools, route));
   const setup = (/** @type {any} */ build) => {
-    provide_project(build, project);
-    if (replaced.length > 0) replace_modules(build, project, used, assumptions);
-    if (routes.some(is_for_deno)) map_deno_imports(build, routes[0]);
+    provide_project(build, project, for_deno);
+    if (replaced.length > 0) replace_modules(build, tools, project, used, assumptions);
+    if (for_deno.length > 0) map_deno_imports(build, routes[0]);
     provide_prisma(build, tools, project.prisma_schema, clients);
     provide_platform(build, tools, absent);
     adapt_queued_calls(build);
@@ -261,7 +264,7 @@ export async function bundle_project(tools, project, absent = []) {
       own_lines: own_lines_of(lines, JSON.parse(map.text), own_files),
       package_lines,
       uses_redis: clients.has('redis'),
-      uses_deno: routes.some(is_for_deno),
+      uses_deno: for_deno.length > 0,
     },
     databases: own
       .flatMap(([, { imports }]) =>

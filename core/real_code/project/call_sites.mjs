@@ -47,6 +47,34 @@ export function nodes_of(tools, path, source) {
   return nodes;
 }
 
+/** @type {(node: Node | undefined) => string} The text of a literal, or else nothing. */
+export const literal_text = (node) =>
+  node?.type === 'StringLiteral'
+    ? node.value
+    : node?.quasis?.length === 1
+      ? node.quasis[0].value.raw
+      : '';
+
+/** @type {(nodes: Node[]) => string[]} The modules that a file imports or requires. */
+export const imports_in = (nodes) =>
+  nodes
+    .map(({ source, callee, expression, type, arguments: given }) =>
+      literal_text(
+        callee?.name === 'require' || callee?.type === 'Import'
+          ? given[0]
+          : type === 'TSExternalModuleReference'
+            ? expression
+            : source,
+      ),
+    )
+    .filter(Boolean);
+
+/** @type {(source: string, insertions: [position: number, text: string][]) => string} They are in order. */
+export const with_insertions = (source, insertions) =>
+  insertions
+    .map(([end, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, end) + text)
+    .join('') + source.slice(insertions.at(-1)?.[0] ?? 0);
+
 /** @param {Node} node */
 const is_call = ({ type, callee }) =>
   type === 'TaggedTemplateExpression' ||
@@ -133,8 +161,5 @@ export function with_call_sites(tools, name, source) {
   }
   // At one position, an inner chain must end before an outer call gets its last argument.
   insertions.sort((a, b) => a[0] - b[0] || Number(b[1] === ')') - Number(a[1] === ')'));
-  const pieces = insertions.map(
-    ([position, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, position) + text,
-  );
-  return { code: pieces.join('') + source.slice(insertions.at(-1)?.[0] ?? 0), chains };
+  return { code: with_insertions(source, insertions), chains };
 }

@@ -1,6 +1,7 @@
 // Maps the imports of a Deno module to installed packages. Nothing is downloaded.
 
 import { dirname, join, resolve } from 'node:path';
+import { imports_in, nodes_of } from './call_sites.mjs';
 import { folders_above, InputError, is_file, read_source, relative_path } from './input.mjs';
 import { from_runtime, generated, is_library } from './modules.mjs';
 
@@ -8,9 +9,15 @@ const remote = /^(npm:|jsr:|https?:\/\/)/;
 const registry_package =
   /^(?:npm:|jsr:|https:\/\/(?:esm\.sh(?:\/v\d+)?|cdn\.skypack\.dev|cdn\.jsdelivr\.net\/npm|unpkg\.com)\/)\/?((?:@[^/]+\/)?[^/@?]+)(?:@[^/?]*)?([^?]*)/;
 
-/** @param {string} route */
-export const is_for_deno = (route) =>
-  /\bDeno\.|\bfrom\s*["'](npm:|jsr:|https:\/\/)/.test(read_source(route));
+/** @type {(tools: import('./tools.mjs').Tools, route: string) => boolean} */
+export function is_for_deno(tools, route) {
+  const nodes = nodes_of(tools, route, read_source(route));
+  const owners = nodes.map((node) => (node.type === 'TSQualifiedName' ? node.left : node.object));
+  return (
+    owners.some((owner) => (owner?.property ?? owner)?.name === 'Deno') ||
+    imports_in(nodes).some((name) => remote.test(name))
+  );
+}
 
 /** @type {(specifier: string) => string | undefined} */
 function package_of(specifier) {

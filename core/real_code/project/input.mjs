@@ -10,6 +10,8 @@ export const files_read = new Set();
 
 /** @param {string} path */
 export const is_file = (path) => existsSync(path) && statSync(path).isFile();
+/** @param {string} path */
+export const is_folder = (path) => existsSync(path) && statSync(path).isDirectory();
 
 /** @type {(folder: string, path: string) => string} */
 export const relative_path = (folder, path) => relative(folder, path).split(sep).join('/');

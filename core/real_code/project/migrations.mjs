@@ -2,10 +2,10 @@
 // Prisma, Drizzle, Supabase, Flyway, dbmate, goose, golang-migrate and node-pg-migrate, and
 // otherwise looks for SQL files in the customary folders.
 
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { configured, drizzle_sql } from './drizzle_schema.mjs';
-import { folders_above, InputError, is_file, project_root } from './input.mjs';
+import { folders_above, InputError, is_file, is_folder, project_root } from './input.mjs';
 import { read_source, relative_path } from './input.mjs';
 
 /** @typedef {import('./tools.mjs').Tools} Tools */
@@ -19,8 +19,6 @@ const tool_folders = ['supabase/migrations', 'supabase/schemas'];
 const other_folders = ['', 'src', 'db', 'src/db', 'lib/db', 'database', 'sql']
   .map((parent) => join(parent, 'migrations'))
   .concat('drizzle', 'supabase', 'db', 'src/db', 'lib/db', 'database', 'sql', 'scripts', '.');
-
-const is_folder = (/** @type {string} */ path) => existsSync(path) && statSync(path).isDirectory();
 
 /** @type {(folder: string) => string[]} */
 const paths_in = (folder) =>

@@ -5,12 +5,14 @@ import { createHash } from 'node:crypto';
 import { builtinModules } from 'node:module';
 import { dirname, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { imports_in, nodes_of } from './call_sites.mjs';
 import { read_source } from './input.mjs';
 import { database_advice, database_of, unsupported_databases } from '../process/databases.js';
 
 /** @typedef {import('./bundle.mjs').Project} Project */
 
 export const runtime = fileURLToPath(new URL('../process', import.meta.url));
+// RegExp.escape writes some spaces as \uXXXX, which the filters of esbuild do not accept.
 export const escaped = (/** @type {string} */ text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 export const is_library = (/** @type {string} */ path) =>
   path.includes(`${sep}node_modules${sep}`) || path.startsWith(runtime);
@@ -111,8 +113,8 @@ export function provide_platform(build, tools, absent) {
   }));
 }
 
-/** @type {(build: any, project: Project, used: Set<string>, assumptions: string[]) => void} */
-export function replace_modules(build, { replaced, test_file = '' }, used, assumptions) {
+/** @type {(build: any, tools: import('./tools.mjs').Tools, project: Project, used: Set<string>, assumptions: string[]) => void} */
+export function replace_modules(build, tools, { replaced, test_file = '' }, used, assumptions) {
   const replacement = (/** @type {string} */ name) => {
     used.add(name);
     return replacement_of(name);
@@ -155,8 +157,8 @@ export function replace_modules(build, { replaced, test_file = '' }, used, assum
       const database =
         name &&
         path.includes(sep) &&
-        [...read_source(path).matchAll(/(?:from|require\()\s*["']([^"']+)/g)]
-          .map(([, one]) => database_of(one))
+        imports_in(nodes_of(tools, path, read_source(path)))
+          .map(database_of)
           .find(Boolean);
       if (database)
         assumptions.push(

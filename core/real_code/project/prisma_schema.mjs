@@ -2,10 +2,17 @@
 // own parser and schema engine. A schema for Prisma 5 or 6 first loses what Prisma 7 rejects, such
 // as the connection's URL.
 
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { folders_above, InputError, is_file, read_source, relative_path } from './input.mjs';
+import {
+  folders_above,
+  InputError,
+  is_file,
+  is_folder,
+  read_source,
+  relative_path,
+} from './input.mjs';
 
 /** @typedef {import('./tools.mjs').Tools} Tools */
 /** @typedef {{ query: (statement: any) => Promise<any> }} Client */
@@ -18,7 +25,6 @@ import { folders_above, InputError, is_file, read_source, relative_path } from '
  * @property {string} type
  * @property {boolean} is_updated_at
  * @property {boolean} has_default
- * @property {unknown} [default_value]  a literal, as the column holds it
  */
 /** @typedef {{ name: string, client_name: string, schema: string, table: string, fields: Field[] }} Model */
 /**
@@ -32,8 +38,6 @@ import { folders_above, InputError, is_file, read_source, relative_path } from '
  * @property {string[]} preview_features
  * @property {number} version  the major version of Prisma that the project is written for
  */
-
-const is_folder = (/** @type {string} */ path) => existsSync(path) && statSync(path).isDirectory();
 
 /** @type {(path: string) => string[]} */
 function schema_files(path) {
@@ -124,25 +128,14 @@ function adapt(parser, files, features, is_converted) {
   }
 }
 
-/** @type {(datamodel: Schema['datamodel'], field: any) => Field} */
-function field_of({ enums }, { name, dbName, type, isUpdatedAt, hasDefaultValue, default: given }) {
-  const values = enums.find((one) => one.name === type)?.values;
-  /** @type {(value: any) => unknown} */
-  const stored = (value) => {
-    if (Array.isArray(value)) return value.map(stored);
-    if (type === 'Json') return JSON.parse(value);
-    return values?.find((/** @type {any} */ one) => one.name === value)?.dbName ?? value;
-  };
-  const is_literal = hasDefaultValue && given !== undefined && !given.name;
-  return {
-    name,
-    column: dbName ?? name,
-    type,
-    is_updated_at: isUpdatedAt,
-    has_default: hasDefaultValue,
-    ...(is_literal && { default_value: stored(given) }),
-  };
-}
+/** @type {(field: any) => Field} */
+const field_of = ({ name, dbName, type, isUpdatedAt, hasDefaultValue }) => ({
+  name,
+  column: dbName ?? name,
+  type,
+  is_updated_at: isUpdatedAt,
+  has_default: hasDefaultValue,
+});
 
 /** @type {(places: string[]) => number} The version in the nearest package.json that has one. */
 function declared_version(places) {
@@ -196,9 +189,7 @@ export function read_prisma_schema(tools, root, path, assume_postgres = false) {
       client_name: name[0].toLowerCase() + name.slice(1),
       schema: schema ?? 'public',
       table: dbName ?? name,
-      fields: fields
-        .filter((/** @type {any} */ field) => field.kind !== 'object')
-        .map((/** @type {any} */ field) => field_of(datamodel, field)),
+      fields: fields.filter((/** @type {any} */ field) => field.kind !== 'object').map(field_of),
     })),
     files,
     datamodel,

@@ -144,7 +144,7 @@ export async function open_project(tools, file, design, connects = true) {
   const options = await options_in(tools, file);
   const { routes, targets } = await in_file(
     file,
-    () => (check_options(options), targets_of(options, file)),
+    () => (check_options(options), targets_of(tools, options, file)),
   );
   const root = project_root(routes[0]);
   const paths = [options.schema ?? []].flat().map((one) => resolve(dirname(file), one));

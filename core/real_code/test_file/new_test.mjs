@@ -107,7 +107,11 @@ export async function new_test_file(tools, file, route) {
     nodes.flatMap(({ name, value }) => [name, value].filter((one) => typeof one === 'string')),
   );
   const relative = `./${relative_path(dirname(resolve(file)), resolve(route))}`;
-  const [{ path: usual_path }] = targets_of({ route: relative, requests: [{}] }, file).targets;
+  const [{ path: usual_path }] = targets_of(
+    tools,
+    { route: relative, requests: [{}] },
+    file,
+  ).targets;
   const first = empty_draft({ route: relative, usual_path, ...entry_of(tools, route) });
   for (const name of [...stubs].sort()) first.replace[name] = imported_names(nodes, name);
 
@@ -116,7 +120,7 @@ export async function new_test_file(tools, file, route) {
   const opened = uses_postgres(clients) ? await open_database(tools, source) : {};
   const host = new ProjectHost(code, prisma_schema ? prisma_assets(tools) : {});
   const redis = clients.has('redis') ? await host.add_redis({}) : undefined;
-  const trials = new Trials(host, data, { file, words, database: opened.database, redis });
+  const trials = new Trials(host, data, { tools, file, words, database: opened.database, redis });
   for (const name of (first.entry.path ?? usual_path).match(/(?<=\/[:[])\w+/g) ?? [])
     first.params[name] = `${name}_1`;
   const best = await best_trial(trials, first);

@@ -1,9 +1,9 @@
 // Reads the project's own files for `new`: what they import and export, and where they compare or
 // convert a value. In a trial, each such operand passes through netsplitProbe of process/trial.js.
 
-import { nodes_of } from '../project/call_sites.mjs';
+import { nodes_of, with_insertions } from '../project/call_sites.mjs';
 import { InputError, read_source } from '../project/input.mjs';
-import { defined_routes } from './test_options.mjs';
+import { defined_path } from './test_options.mjs';
 
 /** @typedef {import('../project/call_sites.mjs').Node} Node */
 /** @typedef {import('../project/tools.mjs').Tools} Tools */
@@ -55,10 +55,7 @@ export function with_probes(tools, path, source) {
     }
   }
   insertions.sort((a, b) => a[0] - b[0]);
-  const pieces = insertions.map(
-    ([end, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, end) + text,
-  );
-  return pieces.join('') + source.slice(insertions.at(-1)?.[0] ?? 0);
+  return with_insertions(source, insertions);
 }
 
 /** @type {(nodes: Node[], name: string) => string[]} "default" stands for the whole module. */
@@ -99,7 +96,7 @@ export function entry_of(tools, route) {
   for (const method of methods) {
     const stated = method === 'POST' ? {} : { method };
     if (exported.some(({ name }) => name === method)) return stated;
-    const path = defined_routes(route).find((one) => one.method === method)?.path;
+    const path = defined_path(nodes, method);
     if (path) return { ...stated, path };
   }
   const serves = nodes.some((node) => /^(serve|listen)$/.test(called_name(node)));

@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { start_ms } from '../process/start_time.js';
 import { test_file_plugin } from '../project/bundle.mjs';
-import { nodes_of } from '../project/call_sites.mjs';
+import { literal_text, nodes_of } from '../project/call_sites.mjs';
 import {
   check_keys,
   InputError,
@@ -240,24 +240,29 @@ export function check_accepted(options, catalog) {
   }
 }
 
-/** @type {(route: string) => { method: string, path: string }[]} The routes that the file defines for Express or Hono. */
-export const defined_routes = (route) =>
-  [...read_source(route).matchAll(/\.(post|put|patch|delete|get)\(\s*(["'`])(\/[^"'`]*)\2\s*,/g)]
-    .map(([, method, , path]) => ({ method: method.toUpperCase(), path }))
-    .sort((a, b) => Number(a.method === 'GET') - Number(b.method === 'GET'));
+/** @type {(nodes: import('../project/call_sites.mjs').Node[], method: string) => string | undefined} The first route for Express or Hono. */
+export const defined_path = (nodes, method) =>
+  nodes
+    .filter(
+      ({ callee, arguments: given }) =>
+        callee?.property?.name === method.toLowerCase() && given.length > 1,
+    )
+    .sort((a, b) => a.callee.end - b.callee.end)
+    .map((call) => literal_text(call.arguments[0]))
+    .find((path) => path.startsWith('/'));
 
-/** @type {(route: string, method: string, params: Record<string, string>) => string} */
-function usual_path(route, method, params) {
+/** @type {(tools: import('../project/tools.mjs').Tools, route: string, method: string, params: Record<string, string>) => string} */
+function usual_path(tools, route, method, params) {
   const from_file = relative_path(project_root(route), route).replace(
     /^(.*\/)?(app|pages|functions)\/|\([^/]*\)\/|(\/route|\/index)?\.\w+$/g,
     '',
   );
-  const path = defined_routes(route).find((one) => one.method === method)?.path ?? `/${from_file}`;
+  const path = defined_path(nodes_of(tools, route, read_source(route)), method) ?? `/${from_file}`;
   return path.replace(/\[(\w+)\]|:(\w+)/g, (all, first, second) => params[first ?? second] ?? all);
 }
 
-/** @type {(options: Options, file: string) => { routes: string[], targets: Target[] }} */
-export function targets_of(options, file) {
+/** @type {(tools: import('../project/tools.mjs').Tools, options: Options, file: string) => { routes: string[], targets: Target[] }} */
+export function targets_of(tools, options, file) {
   /** @type {string[]} */
   const routes = [];
   const targets = (options.requests ?? options.events).map(
@@ -283,7 +288,7 @@ export function targets_of(options, file) {
         route: routes.indexOf(route),
         export: exported,
         method,
-        path: path ?? usual_path(route, method, params),
+        path: path ?? usual_path(tools, route, method, params),
         repeats,
       };
       const type =

@@ -41,7 +41,7 @@ export class Trials {
   /**
    * @param {import('../project/project_host.mjs').ProjectHost} host
    * @param {import('../project/bundle.mjs').BundleData} data
-   * @param {{ file: string, words: Set<string>, database?: import('./trial_database.mjs').TrialDatabase, redis?: string }} setting
+   * @param {{ tools: import('../project/tools.mjs').Tools, file: string, words: Set<string>, database?: import('./trial_database.mjs').TrialDatabase, redis?: string }} setting
    */
   constructor(host, data, setting) {
     this.host = host;
@@ -63,7 +63,7 @@ export class Trials {
    * @type {(draft: Draft, lost?: number) => Promise<Trial | undefined>}
    */
   async run(draft, lost) {
-    const { file, database, redis = '' } = this.setting;
+    const { tools, file, database, redis = '' } = this.setting;
     this.count += 1;
     let rows;
     try {
@@ -75,7 +75,7 @@ export class Trials {
     }
     const { options, labels } = options_of(draft);
     const stripe = stripe_history(draft.kind === 'stripe' ? options.events : [], options.objects);
-    const { targets } = targets_of(options, file);
+    const { targets } = targets_of(tools, options, file);
     this.#message = {
       source: option_lines(draft).join('\n'),
       replace: Object.keys(draft.replace).map((name) => [name, replacement_line(draft, name)]),

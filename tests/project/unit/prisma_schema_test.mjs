@@ -44,7 +44,7 @@ test('a schema for Prisma 5 loses its URL and its unknown preview features', asy
   assert.doesNotMatch(JSON.stringify(schema), /secret/);
   assert.deepEqual([schema.version, schema.preview_features], [5, ['views']]);
   const [{ table, fields }] = schema.models;
-  assert.deepEqual([table, fields[1].column, fields[1].default_value], ['users', 'tier', 'free']);
+  assert.deepEqual([table, fields[1].column], ['users', 'tier']);
   assert.match(await prisma.prisma_sql(tools, schema), /"tier" "Plan" NOT NULL DEFAULT 'free'/);
 });
 
