@@ -1,4 +1,5 @@
-// The page in Firefox and WebKit: a lesson, share links from the command line, a check in a Worker, figures, the essay and the manual.
+// The page in Firefox and WebKit: a lesson, share links from the command line, a check in a Worker, an interview problem, figures,
+// the essay and the manual.
 // Requires: a display, geckodriver and WebKitWebDriver on PATH, build/web/site and build/dev/netsplit.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -94,6 +95,22 @@ for (const { name, program, capabilities } of browsers) {
       await driver.executeAsyncScript('requestAnimationFrame(() => requestAnimationFrame(arguments[0]))');
       await press('challenge.test');
       await shown((state) => state.challenge.shown === 'counterexample', 'the counterexample');
+    });
+
+    test('a tempting interview answer breaks, and the corrected answer is proved', async () => {
+      const edit = (change) => driver.executeScript('netsplit.command("challenge", arguments[0])', change);
+      const reaches = (phase) => shown((state) => state.challenge?.phase === phase, `the answer to be ${phase}`);
+      await open('#ride-dispatch');
+      await reaches('untested');
+      for (const step of ['lock', 'read', 'assign', 'release']) await edit(`add=request.${step}`);
+      await shown((state) => state.challenge.steps.length === 4, 'four steps');
+      await press('challenge.test');
+      await reaches('broken');
+      await edit('choose=3.free');
+      await reaches('survives');
+      await press('challenge.test');
+      await reaches('passed');
+      await expect_picture('interview');
     });
 
     test('a reader of the essay chooses a fallacy and causes it', async () => {

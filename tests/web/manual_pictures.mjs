@@ -105,3 +105,10 @@ picture('challenge.png', async (at) => {
   await at.command('challenge', 'seek=725ms');
   await at.click(await at.still(({ messages }) => messages[0], 'the response is in flight'));
 });
+
+picture('interview.png', async (at) => {
+  await at.command('learn', 'ride-dispatch');
+  for (const step of ['lock', 'read', 'assign', 'release']) await at.command('challenge', `add=request.${step}`);
+  await at.command('challenge', 'test');
+  await at.shows(({ challenge, storyline }) => challenge.phase === 'broken' && storyline?.has_arrived, 'the run that breaks the answer is played');
+});
