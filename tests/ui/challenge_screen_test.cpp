@@ -165,6 +165,21 @@ TEST_CASE("challenge screen: a click offers only the allowed moves, and a drag c
   CHECK(!player.offered("Cut × 1").empty());
 }
 
+TEST_CASE("challenge screen: a drag across two links cuts those two") {
+  Player player;
+  player.open("break-deposed-leader");
+  const nlohmann::json s1 = player.node("s1"), s2 = player.node("s2"), s3 = player.node("s3");
+  const auto middle = [&](const nlohmann::json& other, const char* axis) {
+    return (s1[axis].get<double>() + other[axis].get<double>()) / 2;
+  };
+  const double x2 = middle(s2, "x"), y2 = middle(s2, "y");
+  const double x3 = middle(s3, "x"), y3 = middle(s3, "y");
+  const double dx = (x3 - x2) / 8, dy = (y3 - y2) / 8;
+  player.drag(x2 - dx, y2 - dy, x3 + dx, y3 + dy);
+  CHECK(player.has_note("between s1 and s2"));
+  CHECK(player.has_note("between s1 and s3"));
+}
+
 TEST_CASE("challenge screen: once a move is chosen, one click on its target makes it") {
   Player player;
   player.open("break-two-leaders");

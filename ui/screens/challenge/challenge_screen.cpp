@@ -233,10 +233,13 @@ void ChallengeScreen::draw_pane(Workspace& workspace, const ChallengePage& page,
     time_line = drawn.time_line;
     // A drag can choose several moves, and each move changes which others are possible.
     for (const Input& move : drawn.chosen) {
-      const std::vector<Input> moves = possible_moves(workspace, play_);
-      const auto found = std::find(moves.begin(), moves.end(), move);
-      if (found != moves.end())
-        workspace.command("challenge", "move=" + std::to_string(found - moves.begin()));
+      workspace.after_drawing([this, &workspace, move] {
+        if (workspace.screen.get() != this) return;
+        const std::vector<Input> moves = possible_moves(workspace, play_);
+        const auto found = std::find(moves.begin(), moves.end(), move);
+        if (found != moves.end())
+          workspace.command("challenge", "move=" + std::to_string(found - moves.begin()));
+      });
     }
   }
   if (time_line.h > 0) draw_transport(workspace, play_, time_line);
