@@ -44,6 +44,27 @@ test('a request gets the fields, the types, the header and the rows that the han
   assert.match(netsplit(1, ['verify', file, '--runs', '60']), /parts\.left_over is 95, but would be 90/);
 });
 
+test('a booking ends after its start, and no invented booking gives a wrong lock a row', () => {
+  const file = generated(`${pg}
+    export async function POST(request) {
+      const { roomId, starts, ends } = await request.json();
+      const client = await db.connect();
+      try {
+        await client.query("begin");
+        await client.query("select from bookings where room_id = $1 for update", [roomId]);
+        const values = [roomId, starts, ends];
+        const { rowCount } = await client.query("select from bookings where room_id = $1 and starts < $3 and ends > $2", values);
+        if (rowCount === 0) await client.query("insert into bookings (room_id, starts, ends) values ($1, $2, $3)", values);
+        return new Response("", { status: rowCount === 0 ? 201 : 409 });
+      } finally {
+        await client.query("commit").finally(() => client.release());
+      }
+    }`, `create table rooms (id serial primary key);
+    create table bookings (room_id int not null references rooms, starts timestamptz, ends timestamptz, check (starts < ends));`);
+  assert.doesNotMatch(read(file), /bookings/);
+  assert.match(netsplit(1, ['verify', file, '--runs', '60']), /handles_concurrency \(liveness\): violated/);
+});
+
 test('each purchase has its own order, and no row makes an event a duplicate', () => {
   const file = generated(`${pg} import Stripe from "stripe";
     type Unused = "charge.succeeded";

@@ -7,6 +7,7 @@ import { add_row, missing_sql, rows_sought } from './guessed_rows.mjs';
 import {
   email,
   future,
+  later,
   plain,
   secret,
   value_for_issue,
@@ -221,8 +222,12 @@ const function_text = ({ catalog, function_bodies }, sql) =>
     )
     .join();
 
+/** @param {Outcome['queries'][0]} query */
+const is_insert = ({ statement }) => /\binsert into\b/i.test(statement.sql);
+
 /** @type {(evidence: Evidence, outcome: Outcome, query: Outcome['queries'][0]) => Amendment[]} */
-function for_query(evidence, { grown }, { statement, reply }) {
+function for_query(evidence, { grown, queries }, query) {
+  const { statement, reply } = query;
   const { catalog, draft } = evidence;
   const code = function_text(evidence, statement.sql);
   const words = code.split(/\W+/);
@@ -237,17 +242,25 @@ function for_query(evidence, { grown }, { statement, reply }) {
   const is_miss = statement.is_one_request
     ? row_count(reply) === 0
     : / 0$/.test(reply.results.at(-1)?.tag ?? '');
-  const is_lookup =
-    (reply.error?.code ?? 'PG116') === 'PG116' && !/\binsert into\b/i.test(statement.sql);
+  const is_lookup = (reply.error?.code ?? 'PG116') === 'PG116' && !is_insert(query);
   const sought = is_miss && is_lookup ? [...rows_sought(catalog, statement)] : [];
   const rows = sought.filter(([, row], i) => i === 0 || Object.keys(row).length > 0);
   for (const table of catalog.tables)
     if (table.kind === 'table' && words.includes(table.name)) rows.push([table, {}]);
+  const rejected_tables = queries
+    .filter((one) => one.reply.error && is_insert(one))
+    .flatMap((one) => [...rows_sought(catalog, one.statement).keys()]);
   return [
     ...(reply.error ? for_rejection(evidence, reply.error) : []),
     ...items.map(([path]) => setting(true, path, Object.fromEntries(fields))),
-    // A handler that adds the row itself has only looked for a duplicate.
-    ...rows.filter(([{ label }]) => !grown.includes(label)).map((one) => adding(...one)),
+    // A handler that adds the row itself has only looked for a duplicate. An initial row would then
+    // hide races, so it is only a guess if the database has rejected the handler's own row.
+    ...rows
+      .filter(([{ label }]) => !grown.includes(label))
+      .map(([table, row]) => ({
+        ...adding(table, row),
+        is_needed: !rejected_tables.includes(table),
+      })),
   ];
 }
 
@@ -312,6 +325,8 @@ function blind_guesses({ draft, catalog }, { queries, calls }) {
   return [
     ...secrets.map((name) => setting(false, ['env', name], 'whsec_test')),
     ...Object.entries(formats).map(([name, value]) => setting(false, ['signature', name], value)),
+    // An interval must end after its start.
+    ...own.filter(([, value]) => value === future).map(([path]) => setting(false, path, later)),
     ...[...own, ...leaves(draft, ['env'])].map(([path]) => setting(false, path, undefined)),
     ...invented.flatMap(([, old]) =>
       values.flatMap((value) => replacing(false, draft, old, () => value)),

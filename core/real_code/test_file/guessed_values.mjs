@@ -7,6 +7,7 @@ import { placeholder, placeholder_id } from './initial_rows.mjs';
 export const secret = 'a_test_secret_of_32_characters__';
 export const email = 'user1@example.com';
 export const future = '2026-02-01T12:00:00.000Z';
+export const later = '2026-02-02T12:00:00.000Z';
 const uuid = '00000000-0000-4000-8000-000000000001';
 
 /** @type {[RegExp, string][]} */
