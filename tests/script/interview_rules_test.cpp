@@ -121,7 +121,7 @@ TEST_CASE("interview: without a fault, the question names the steps or the requi
         "How do your steps meet the requirement “Ben is never credited before Ada is debited”?");
   CHECK(
       question("flash-sale", {"begin:read-committed", "read:plain", "write:subtract", "commit"}) ==
-      "What if server1 commits while server2 is between steps 2 and 3?");
+      "What if server1 commits only after server2 has run step 2?");
   // The two requests overlap, but this answer also fails if they run one after the other.
   CHECK_FALSE(challenge::grade(experiment("flash-sale"),
                                Answer{2, {{"request", {"write:guarded", "order:new"}}}})

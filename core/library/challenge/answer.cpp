@@ -340,9 +340,9 @@ Phrase concurrency_question(const Explanation& run) {
           (rival.node == own.node || rival.node == next->shown->node)) {
         const Phrase name = rival.sender == own.sender ? phrase("another handler")
                                                        : Phrase(run.nodes[rival.sender]);
-        if (other->commits) {
-          return phrase("What if {} commits while {} is between steps {} and {}?",
-                        {name, run.nodes[own.sender], first->number, next->number});
+        if (other->commits) {  // the commit follows `other`, and may also follow `next`
+          return phrase("What if {} commits only after {} has run step {}?",
+                        {name, run.nodes[own.sender], first->number});
         }
         return phrase("What if {} runs step {} while {} is between steps {} and {}?",
                       {name, other->number, run.nodes[own.sender], first->number, next->number});
