@@ -77,7 +77,7 @@ else
   skip "the Debian packages, which are not built without DEBEMAIL"
 fi
 
-npm install --silent --no-audit --offline --prefix npm "$packages"/netsplit-*.tgz >out 2>err || fail "npm installs the package"
+npm install --silent --no-audit --prefer-offline --prefix npm "$packages"/netsplit-*.tgz >out 2>err || fail "npm installs the package"
 command_line_opens_links "The npm package" "$work/npm/node_modules/.bin/netsplit"
 
 echo "The page"
