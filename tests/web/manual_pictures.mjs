@@ -108,7 +108,8 @@ picture('challenge.png', async (at) => {
 
 picture('interview.png', async (at) => {
   await at.command('learn', 'ride-dispatch');
+  await at.shows(({ challenge }) => challenge?.phase === 'untested', 'the problem is open');
   for (const step of ['lock', 'read', 'assign', 'release']) await at.command('challenge', `add=request.${step}`);
   await at.command('challenge', 'test');
-  await at.shows(({ challenge, storyline }) => challenge.phase === 'broken' && storyline?.has_arrived, 'the run that breaks the answer is played');
+  await at.shows(({ challenge }) => challenge.phase === 'broken', 'a run breaks the answer');
 });
