@@ -5,8 +5,8 @@ export const title = "Flash sale";
 
 // An aborted transaction is not a refusal, so the client may try again. // with begin
 function askToRetry(failure) { // with begin
-  const isAborted = ["aborted", "deadlock", "serialization failure"].includes(failure.code);
-  throw isAborted ? new Failure(failure.code, { unknown: true }) : failure;
+  if (["aborted", "deadlock", "serialization failure"].includes(failure.code)) return "try again";
+  throw failure;
 }
 
 export class Shop {
@@ -17,8 +17,13 @@ export class Shop {
   }
 }
 
-const buyer = (customer, item, server) =>
-  Client.with({ attempts: 1, call: (parts, n, ctx) => ctx.call(server, "Buy", { customer, item }) });
+const buyer = (customer, item, server) => Client.with({
+  attempts: 1,
+  call(parts, n, ctx) {
+    return ctx.call(server, "Buy", { customer, item })
+      .catch(askToRetry) // with begin
+  },
+});
 
 const stock = [
   { id: "red", left: 1 },
@@ -35,7 +40,8 @@ export const scenario = design({
 
 export const always = {
   notOversold({ parts: { ada, ben, db } }) {
-    const sold = ada.confirmed.length + ben.confirmed.length;
+    const answers = [ada, ben].flatMap(({ results }) => Object.values(results));
+    const sold = answers.filter((answer) => answer === "bought").length;
     const { left } = db.row("stock", "red");
     if (sold > 1) return "Ada and Ben have both bought the last red shirt.";
     if (left < 0) return "The stock is negative.";

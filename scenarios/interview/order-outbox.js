@@ -5,8 +5,8 @@ export const title = "Order and its event";
 
 // An aborted transaction is not a refusal, so the client may try again. // with begin
 function askToRetry(failure) { // with begin
-  const isAborted = ["aborted", "deadlock", "serialization failure"].includes(failure.code);
-  throw isAborted ? new Failure(failure.code, { unknown: true }) : failure;
+  if (["aborted", "deadlock", "serialization failure"].includes(failure.code)) return "try again";
+  throw failure;
 }
 
 export class Orders {
@@ -40,8 +40,13 @@ export class Warehouse {
   }
 }
 
+function placeOrder({ server }) {
+  return server.Place({ order: "order-7" })
+    .catch(askToRetry) // with begin
+}
+
 export const scenario = design({
-  ada: Client.with({ attempts: 1, call: ({ server }) => server.Place({ order: "order-7" }) }),
+  ada: Client.with({ attempts: 1, call: placeOrder }),
   server: Orders,
   relay: Relay, // with relay
   warehouse: Warehouse,
@@ -54,7 +59,8 @@ const isSaved = ({ db }) => db.rows("orders").length > 0;
 
 export const always = {
   placedIsSaved({ parts }) {
-    if (parts.ada.confirmed.length && !isSaved(parts)) return "Ada was told “placed”, but the order is not saved.";
+    const isPlaced = Object.values(parts.ada.results).includes("placed");
+    if (isPlaced && !isSaved(parts)) return "Ada was told “placed”, but the order is not saved.";
   },
   noPhantom({ parts }) {
     if (parts.warehouse.disk.heard && !isSaved(parts)) return "The warehouse has heard of an order that is not saved.";

@@ -5,8 +5,8 @@ export const title = "Ride dispatch";
 
 // An aborted transaction is not a refusal, so the client may try again. // with begin
 function askToRetry(failure) { // with begin
-  const isAborted = ["aborted", "deadlock", "serialization failure"].includes(failure.code);
-  throw isAborted ? new Failure(failure.code, { unknown: true }) : failure;
+  if (["aborted", "deadlock", "serialization failure"].includes(failure.code)) return "try again";
+  throw failure;
 }
 
 export class Dispatch {
@@ -25,9 +25,11 @@ export class Redis extends Cache { // with lock
 const rider = (name, server) => Client.with({
   attempts: 1,
   call(parts, n, ctx) {
-    const ask = () => ctx.call(server, "Request", { rider: name }, { timeout: "45s" });
+    const ask = () => ctx.call(server, "Request", { rider: name }, { timeout: "45s" })
+      .catch(askToRetry) // with begin
     return ask()
-      .catch((failure) => failure.unknown ? ask() : Promise.reject(failure)) // from round 2
+      .catch((failure) => failure.unknown ? "try again" : Promise.reject(failure)) // from round 2
+      .then((answer) => answer === "try again" ? ask() : answer) // from round 2
   },
 });
 
@@ -40,15 +42,16 @@ export const scenario = design({
 }, { until: "1min" });
 
 const riders = ({ ada, ben }) => Object.entries({ Ada: ada, Ben: ben });
+const isPromised = ({ results }) => Object.values(results).includes("Dana is coming");
 const assigned = ({ db }) => db.row("drivers", "Dana").rider;
 
 export const always = {
   oneRider({ parts: { ada, ben } }) {
-    if (ada.confirmed.length && ben.confirmed.length) return "Both riders were promised Dana.";
+    if (isPromised(ada) && isPromised(ben)) return "Both riders were promised Dana.";
   },
   promiseIsStored({ parts }) {
     for (const [name, app] of riders(parts)) {
-      if (app.confirmed.length && assigned(parts) !== name)
+      if (isPromised(app) && assigned(parts) !== name)
         return `${name} was promised Dana, but the database does not say so.`;
     }
   },
