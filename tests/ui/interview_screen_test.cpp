@@ -104,6 +104,14 @@ TEST_CASE("interview screen: steps move, a senseless order is not tested, and ed
   CHECK(candidate.state()["round"] == 1);
 }
 
+TEST_CASE("interview screen: Commit ends the lane while Begin is open") {
+  Candidate candidate("flash-sale");
+  for (const char* control : {"add=request.write", "add=request.begin", "up", "add=request.commit"})
+    candidate.use(control);
+  CHECK(candidate.steps() ==
+        Steps{"request.begin:read-committed", "request.write:read", "request.commit"});
+}
+
 TEST_CASE("interview screen: only the last round solves a problem, and a link earns no credit") {
   std::string link;
   {

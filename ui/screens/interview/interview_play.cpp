@@ -152,7 +152,8 @@ Status InterviewPlay::replace_answer(Workspace& workspace, const Answer& answer)
   return change_answer(workspace, answer);
 }
 
-// The new step follows the selected one, or else ends its lane.
+// The new step follows the selected one, or else ends its lane. A step that would close an empty
+// block, such as Commit after Begin, also ends the lane.
 Status InterviewPlay::add_step(Workspace& workspace, std::string_view lane_and_step) {
   for (const InterviewLane& lane : state_.problem().lanes) {
     for (const challenge::PlacedStep& added :
@@ -161,7 +162,8 @@ Status InterviewPlay::add_step(Workspace& workspace, std::string_view lane_and_s
       std::vector<challenge::PlacedStep> steps = state_.steps;
       auto place = std::find_if(steps.begin(), steps.end(),
                                 [&](const challenge::PlacedStep& one) { return one.lane > &lane; });
-      if (state_.selected > 0 && steps[state_.selected - 1].lane == &lane)
+      if (state_.selected > 0 && steps[state_.selected - 1].lane == &lane &&
+          steps[state_.selected - 1].step->id != added.step->closes)
         place = steps.begin() + static_cast<std::ptrdiff_t>(state_.selected);
       const auto number = static_cast<std::size_t>(place - steps.begin()) + 1;
       steps.insert(place, added);
