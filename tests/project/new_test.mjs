@@ -65,6 +65,20 @@ test('a booking ends after its start, and no invented booking gives a wrong lock
   assert.match(netsplit(1, ['verify', file, '--runs', '60']), /handles_concurrency \(liveness\): violated/);
 });
 
+test('a handler that stops early gets no row that it did not need', () => {
+  const file = generated(`${pg}
+    export async function POST(request) {
+      const { roomId } = await request.json();
+      const { rowCount } = await db.query("select from rooms where id = $1", [roomId]);
+      if (rowCount === 0) return Response.json({}, { status: 404 });
+      await db.query("select from bookings where room_id = $1 for update", [roomId]);
+      throw new Error("the calendar is not configured");
+    }`, 'create table rooms (id serial primary key); create table bookings (room_id int not null);');
+  assert.match(read(file), /TODO: in a trial, the handler stopped at this: .*calendar/);
+  assert.match(read(file), /rooms/);
+  assert.doesNotMatch(read(file), /bookings/);
+});
+
 test('each purchase has its own order, and no row makes an event a duplicate', () => {
   const file = generated(`${pg} import Stripe from "stripe";
     type Unused = "charge.succeeded";

@@ -3,7 +3,7 @@
 
 import { row_count } from '../process/postgrest/response.js';
 import { event_type } from './guessed_events.mjs';
-import { add_row, missing_sql, rows_sought } from './guessed_rows.mjs';
+import { add_row, is_insert, missing_sql, rows_sought } from './guessed_rows.mjs';
 import {
   email,
   future,
@@ -17,6 +17,7 @@ import {
 } from './guessed_values.mjs';
 import { is_number, placeholder, placeholder_id } from './initial_rows.mjs';
 
+/** @typedef {import('../servers/catalog.mjs').Table} Table */
 /** @typedef {import('./source_text.mjs').Draft} Draft */
 /** @typedef {import('./trial.mjs').Outcome} Outcome */
 /** @typedef {import('../process/trial.js').Note} Note */
@@ -72,7 +73,7 @@ const amendment = (is_needed, what, apply) => ({ key: JSON.stringify(what), is_n
 const setting = (is_needed, path, value) =>
   amendment(is_needed, [path, value], (draft) => put(draft, path, value));
 
-/** @type {(table: import('../servers/catalog.mjs').Table, row: Record<string, unknown>) => Amendment} */
+/** @type {(table: Table, row: Record<string, unknown>) => Amendment} */
 const adding = (table, row) =>
   amendment(true, [table.label, row], (draft) => add_row(draft.rows, table, row));
 
@@ -222,12 +223,14 @@ const function_text = ({ catalog, function_bodies }, sql) =>
     )
     .join();
 
-/** @param {Outcome['queries'][0]} query */
-const is_insert = ({ statement }) => /\binsert into\b/i.test(statement.sql);
+/** @type {(evidence: Evidence, outcome: Outcome) => Table[]} The database rejected an INSERT into each. */
+const rejecting_tables = ({ catalog }, { queries }) =>
+  queries
+    .filter(({ statement, reply }) => reply.error && is_insert(statement))
+    .flatMap(({ statement }) => [...rows_sought(catalog, statement).keys()]);
 
-/** @type {(evidence: Evidence, outcome: Outcome, query: Outcome['queries'][0]) => Amendment[]} */
-function for_query(evidence, { grown, queries }, query) {
-  const { statement, reply } = query;
+/** @type {(evidence: Evidence, outcome: Outcome, query: Outcome['queries'][0], rejecting: Table[]) => Amendment[]} */
+function for_query(evidence, { grown }, { statement, reply }, rejecting) {
   const { catalog, draft } = evidence;
   const code = function_text(evidence, statement.sql);
   const words = code.split(/\W+/);
@@ -242,14 +245,12 @@ function for_query(evidence, { grown, queries }, query) {
   const is_miss = statement.is_one_request
     ? row_count(reply) === 0
     : / 0$/.test(reply.results.at(-1)?.tag ?? '');
-  const is_lookup = (reply.error?.code ?? 'PG116') === 'PG116' && !is_insert(query);
-  const sought = is_miss && is_lookup ? [...rows_sought(catalog, statement)] : [];
+  const is_failed_lookup =
+    is_miss && (reply.error?.code ?? 'PG116') === 'PG116' && !is_insert(statement);
+  const sought = is_failed_lookup ? [...rows_sought(catalog, statement)] : [];
   const rows = sought.filter(([, row], i) => i === 0 || Object.keys(row).length > 0);
   for (const table of catalog.tables)
     if (table.kind === 'table' && words.includes(table.name)) rows.push([table, {}]);
-  const rejected_tables = queries
-    .filter((one) => one.reply.error && is_insert(one))
-    .flatMap((one) => [...rows_sought(catalog, one.statement).keys()]);
   return [
     ...(reply.error ? for_rejection(evidence, reply.error) : []),
     ...items.map(([path]) => setting(true, path, Object.fromEntries(fields))),
@@ -259,7 +260,7 @@ function for_query(evidence, { grown, queries }, query) {
       .filter(([{ label }]) => !grown.includes(label))
       .map(([table, row]) => ({
         ...adding(table, row),
-        is_needed: !rejected_tables.includes(table),
+        is_needed: !rejecting.includes(table),
       })),
   ];
 }
@@ -369,7 +370,8 @@ export function amendments_for(evidence) {
   const { draft, outcomes } = evidence;
   return outcomes.flatMap((outcome, i) => {
     if (is_declined(draft, outcome, i)) return [];
-    const missed = outcome.queries.flatMap((query) => for_query(evidence, outcome, query));
+    const rejecting = rejecting_tables(evidence, outcome);
+    const missed = outcome.queries.flatMap((one) => for_query(evidence, outcome, one, rejecting));
     const observed = [
       ...for_refusal(evidence, outcome),
       ...outcome.notes.flatMap((note) => for_note(evidence, outcome, note)),

@@ -30,6 +30,18 @@ const gains = (trial, other) => score_of(trial).map((number, i) => number - scor
 const failures = ({ draft, outcomes }) =>
   outcomes.filter((one, i) => !one.is_success && !is_declined(draft, one, i));
 
+/** @param {Trial} trial */
+const endings = ({ outcomes }) =>
+  JSON.stringify(outcomes.map(({ status, error, effects }) => [status, error, effects.size]));
+
+/** @type {(trial: Trial, other: Trial) => boolean} If `other` has no effect, both must end alike. */
+function gets_as_far(trial, other) {
+  const gained = gains(trial, other);
+  if (other.outcomes.some(has_effect))
+    return failures(trial).length === 0 && Math.min(...gained.slice(0, -1)) >= 0;
+  return Math.min(...gained) >= 0 && endings(trial) === endings(other);
+}
+
 /** @param {string} [text] */
 export const one_line = (text = '') =>
   text.replace(/\s+/g, ' ').replace(/^(.{120}).{4,}(.{120})$/u, '$1…$2');
@@ -88,16 +100,17 @@ export async function best_trial(trials, first) {
     best.draft.left_out[failed.label] = one_line(failed.error);
     best = await settled((await amended(best, [])) ?? { ...best, outcomes: [] }, made);
   }
-  if (!best.outcomes.some(has_effect)) return best;
 
+  // A needless row can hide a race, because it gives FOR UPDATE something to lock.
   for (const removal of row_removals(best.draft)) {
     const next = await amended(best, [removal]);
-    if (!next || failures(next).length > 0) continue;
-    if (Math.min(...gains(next, best).slice(0, -1)) < 0) continue;
+    if (!next || !gets_as_far(next, best)) continue;
     // A row that would return as another's parent is better stated.
     if (Object.values(next.rows).flat().length < Object.values(best.rows).flat().length)
       best = next;
   }
+  if (!best.outcomes.some(has_effect)) return best;
+
   // Only after a failure may the handler call some service, or write to some table.
   const calls = Math.min(Math.max(...best.outcomes.map((one) => one.calls)), lost_calls_max);
   for (let lost = 1; lost <= calls; ++lost) {

@@ -18,6 +18,9 @@ function nodes_in(tree, kind) {
   return [...(kind in tree ? [tree] : []), ...parts.flatMap((part) => nodes_in(part, kind))];
 }
 
+/** @type {(statement: { sql: string }) => boolean} The INSERT may be inside a WITH clause. */
+export const is_insert = ({ sql }) => nodes_in(parsed_sql(sql), 'InsertStmt').length > 0;
+
 /** @type {(node: any, values?: unknown[]) => unknown} The first one of a list. */
 function constant_in(node, values = []) {
   const { TypeCast, List, ParamRef, A_Const } = node ?? {};
