@@ -26,6 +26,10 @@ async function load(file, settings, connects) {
 
 /** @type {(request: Record<'command' | 'file' | 'route' | 'settings' | 'page', string> & { connects: boolean }) => ReturnType<typeof load>} */
 async function run({ command, file, route, settings, page, connects }) {
+  if (Number.parseInt(process.versions.node) < 26)
+    throw new InputError(
+      `${file}: TypeScript and projects need Node.js 26 or newer, but "node" is version ${process.versions.node}; install it from https://nodejs.org`,
+    );
   if (command === 'load') return load(file, settings, connects);
   if (command === 'serve')
     return { script: await (await import('./serve_finding.mjs')).start_server(file, page) };

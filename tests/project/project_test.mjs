@@ -94,6 +94,8 @@ test('a mistake in the test file or the project gets one message', () => {
   assert.match(netsplit(2, ['verify', write_handler('prisma;')], { NETSPLIT_SERVERS: here('unit') }), /PostgreSQL, whose server is not installed; install it with: .* install postgresql/);
   assert.match(netsplit(2, ['verify', 'test.ts'], { NETSPLIT_TOOLS: 'tools' }), /install them once with: npm install .*--prefix .*tools" .*esbuild@/);
   assert.match(netsplit(2, ['verify', 'test.ts'], { PATH: here('unit') }), /need Node\.js 26 or newer.*nodejs\.org/);
+  write('old_node.cjs', 'Object.defineProperty(process.versions, "node", { value: "24.1.0" });');
+  assert.match(netsplit(2, ['verify', 'test.ts'], { NODE_OPTIONS: '--require ./old_node.cjs' }), /need Node\.js 26 or newer, but "node" is version 24\.1\.0/);
 });
 
 test('an export that nothing checks is an error', () => {
