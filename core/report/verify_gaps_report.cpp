@@ -156,10 +156,13 @@ std::vector<CoverageLine> remark_lines(const VerifyReport& report) {
   for (const auto& [kind, process] : processes) {
     const Phrase count = remarks_phrase(report, kind, ", ");
     if (count.empty()) continue;
-    lines.push_back(
-        {phrase("Tested"),
-         phrase("only the requests in the test file, up to {} of them duplicated or late; {}",
-                {count, process})});
+    const Phrase requests =
+        count.english() == "0"
+            ? phrase("only the requests in the test file, none of them duplicated or late; {}",
+                     {process})
+            : phrase("only the requests in the test file, up to {} of them duplicated or late; {}",
+                     {count, process});
+    lines.push_back({phrase("Tested"), requests});
   }
   if (const Phrase texts = remarks_phrase(report, Remark::assumption, "; "); !texts.empty())
     lines.push_back({phrase("Assumed"), texts});
