@@ -1,19 +1,13 @@
 #include "ui/diagrams/network/lesson_focus.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "core/base/lists.h"
 #include "core/scenario/lessons/highlights.h"
 #include "ui/workspace/scene.h"
 
 namespace netsplit::ui {
-namespace {
-
-template <class T>
-bool is_listed(const std::vector<T>& list, const T& wanted) {
-  return std::find(list.begin(), list.end(), wanted) != list.end();
-}
-
-}  // namespace
 
 LessonFocus::LessonFocus(const Scene& scene) {
   const LessonStep* step = step_told(scene);
@@ -36,7 +30,7 @@ LessonFocus::LessonFocus(const Scene& scene) {
 }
 
 void LessonFocus::add_link(NodeId a, NodeId b) {
-  if (a != nobody && b != nobody && !is_listed(links_, {a, b})) links_.emplace_back(a, b);
+  if (a != nobody && b != nobody && !contains(links_, std::pair{a, b})) links_.emplace_back(a, b);
 }
 
 // The step that last sent this type counts too, so the picture holds still after a delivery.
@@ -65,24 +59,24 @@ void LessonFocus::add_messages(const Scene& scene, const Highlight& highlight, s
 }
 
 bool LessonFocus::dims(NodeId node) const {
-  if ((nodes_.empty() && links_.empty()) || is_listed(nodes_, node)) return false;
+  if ((nodes_.empty() && links_.empty()) || contains(nodes_, node)) return false;
   return std::none_of(links_.begin(), links_.end(),
                       [&](const auto& link) { return link.first == node || link.second == node; });
 }
 
 bool LessonFocus::dims(NodeId a, NodeId b) const {
   if (nodes_.empty() && links_.empty()) return false;
-  return !is_listed(links_, {a, b}) && !is_listed(links_, {b, a}) &&
-         !(is_listed(nodes_, a) && is_listed(nodes_, b));
+  return !contains(links_, std::pair{a, b}) && !contains(links_, std::pair{b, a}) &&
+         !(contains(nodes_, a) && contains(nodes_, b));
 }
 
 bool LessonFocus::dims(NodeId from, NodeId to, std::uint16_t kind) const {
   if (!directions_.empty()) {
-    return !is_listed(kinds_, kind) ||
-           !(is_listed(directions_, {from, to}) || is_listed(directions_, {from, nobody}) ||
-             is_listed(directions_, {nobody, to}));
+    return !contains(kinds_, kind) || !(contains(directions_, std::pair{from, to}) ||
+                                        contains(directions_, std::pair{from, nobody}) ||
+                                        contains(directions_, std::pair{nobody, to}));
   }
-  return !is_listed(kinds_, kind) && !is_listed(nodes_, from) && dims(from, to);
+  return !contains(kinds_, kind) && !contains(nodes_, from) && dims(from, to);
 }
 
 }  // namespace netsplit::ui
