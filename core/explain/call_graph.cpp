@@ -179,13 +179,16 @@ class CallGraphBuilder {
     if (message.kind == NarratedMessage::Kind::request) awaited_[call] = index;
     requests_[send.index] = index;
     graph_.handlers[site.handler].exchanges.push_back(index);
+    const std::string name = run_.session.protocol().messages[send.label].name;
+    const std::size_t offset =
+        name == "Commit" ? run_.source.commit_offset(site.offset) : site.offset;
     graph_.exchanges.push_back({.send = send.index,
                                 .from = send.node,
                                 .to = send.peer,
-                                .name = run_.session.protocol().messages[send.label].name,
+                                .name = name,
                                 .request = std::move(message),
                                 .response = {},
-                                .offset = site.offset,
+                                .offset = offset,
                                 .caller = site.handler,
                                 .sent_step = step_});
   }

@@ -423,7 +423,8 @@ class CallWriter {
   }
 
   ExplainedCall explained_call(const Exchange& call) const {
-    return {call.send, run_.source.step_number(run_.source.line_at(call.offset))};
+    return {call.send, run_.source.step_number(run_.source.line_at(call.offset)),
+            transaction_command(run_, call) == "COMMIT", is_uncommitted_write(call)};
   }
 
   ExplainedStep describe(std::size_t index) const {

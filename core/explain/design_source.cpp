@@ -54,6 +54,12 @@ std::int64_t DesignSource::line_at(std::size_t offset) const {
   return std::upper_bound(line_starts_.begin(), line_starts_.end(), offset) - line_starts_.begin();
 }
 
+std::size_t DesignSource::commit_offset(std::size_t offset) const {
+  const TokenIndex open = token_at(offset);
+  if (!step_numbers_ || !tokens_.is(open - 1, {"transaction"})) return offset;
+  return tokens_[tokens_.partner(open)].begin;
+}
+
 const BundledFile* DesignSource::file_of(std::int64_t line) const {
   const auto file = std::find_if(files_.rbegin(), files_.rend(),
                                  [&](const BundledFile& one) { return line > one.lines_before; });

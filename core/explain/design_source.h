@@ -28,6 +28,9 @@ class DesignSource {
 
   // 0 for the offset 0, which stands for a call that no user code made.
   std::int64_t line_at(std::size_t offset) const;
+  // Where the reader sees the commit of the transaction that begins at `offset`. A candidate has a
+  // step of its own for it, at the end of the transaction.
+  std::size_t commit_offset(std::size_t offset) const;
   // The line itself, or 0 if it belongs to an imported file.
   int main_line(std::int64_t line) const;
   // 0 unless the line belongs to a step of ExplainOptions::step_numbers.

@@ -23,6 +23,8 @@ using StepNumbers = std::map<std::int64_t, std::size_t>;
 struct ExplainedCall {
   EventIndex send = no_event;
   std::size_t step_number = 0;  // see StepNumbers; 0 if it has none
+  bool is_commit = false;
+  bool is_uncommitted_write = false;
 };
 
 // A call inside a transaction that is shown as one step.

@@ -56,9 +56,10 @@ std::vector<StepCards> cards_of_steps(const Explanation& explanation, Session& r
   for (std::size_t row = 0; row < all.size(); ++row) {
     const bool is_last = row + 1 == all.size();
     if (row < steps.size()) {
-      for (const auto& [send, number] : steps[row].calls) {
-        calls.emplace(send, handler_prefix(explanation, steps[row].sender_handler) +
-                                (number == 0 ? "" : std::to_string(number) + ". "));
+      for (const ExplainedCall& call : steps[row].calls) {
+        const std::size_t number = call.step_number;
+        calls.emplace(call.send, handler_prefix(explanation, steps[row].sender_handler) +
+                                     (number == 0 ? "" : std::to_string(number) + ". "));
       }
       if (!steps[row].note.empty())
         notes.emplace_back(run.find_node(explanation.nodes[steps[row].node]), steps[row].note);

@@ -5,6 +5,7 @@
 
 #include "core/library/challenge/answer.h"
 #include "core/library/share_link.h"
+#include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
 #include "core/verify/grading/challenge_grade.h"
 #include "tests/script/experiments.h"
@@ -122,11 +123,35 @@ TEST_CASE("interview: without a fault, the question names the steps or the requi
   CHECK(
       question("flash-sale", {"begin:read-committed", "read:plain", "write:subtract", "commit"}) ==
       "What if server1 commits only after server2 has run step 2?");
+  // An uncommitted write is not a read that another commit could outdate.
+  CHECK(question("flash-sale", {"begin:read-committed", "write:subtract", "commit"})
+            .starts_with("How do your steps meet"));
+  const Answer write_skew{
+      3, {{"request", {"begin:repeatable-read", "count", "write:guarded", "order:new", "commit"}}}};
+  CHECK(challenge::grade(experiment("flash-sale"), write_skew)
+            .reason.english()
+            .ends_with(" has run step 2?"));
   // The two requests overlap, but this answer also fails if they run one after the other.
   CHECK_FALSE(challenge::grade(experiment("flash-sale"),
                                Answer{2, {{"request", {"write:guarded", "order:new"}}}})
                   .reason.english()
                   .contains("between"));
+}
+
+TEST_CASE("interview: a commit has the number of the step Commit") {
+  const Answer answer{
+      1, {{"request", {"begin:read-committed", "read:plain", "write:subtract", "commit"}}}};
+  const challenge::Grade grade = challenge::grade(experiment("flash-sale"), answer);
+  const auto design = challenge::design_of_answer(experiment("flash-sale"), answer);
+  const Explanation run = explain_run(*make_session(*grade.counterexample).value(), grade.property,
+                                      {.step_numbers = design.value().step_numbers});
+  std::vector<std::size_t> numbers;
+  for (const ExplainedStep& step : run.steps) {
+    for (const ExplainedCall& call : step.calls) {
+      if (call.is_commit) numbers.push_back(call.step_number);
+    }
+  }
+  CHECK(numbers == std::vector<std::size_t>{4, 4});
 }
 
 TEST_CASE("interview: a proof claims no more than the problem's script has checked") {

@@ -291,11 +291,9 @@ Status validate_round(const Scenario& reference, std::size_t number) {
 }
 
 // A call that one of the candidate's steps makes.
-struct StepCall {
+struct StepCall : ExplainedCall {
   const ExplainedStep* shown = nullptr;
-  std::size_t number = 0;
   bool changes_data = false;
-  bool commits = false;  // the change is that of a whole transaction, which ends with this call
 };
 
 std::vector<StepCall> step_calls(const Explanation& run) {
@@ -305,20 +303,16 @@ std::vector<StepCall> step_calls(const Explanation& run) {
     if (step.kind != ExplainedStep::Kind::message || step.is_response || !step.sender_handler)
       continue;
     const std::size_t handler = *step.sender_handler;
-    // A commit has the number of the step that began its transaction, so it counts as part of the
-    // last statement.
-    for (const ExplainedCall& call : step.calls) {
-      if (call.step_number <= (latest.contains(handler) ? calls[latest[handler]].number : 0))
+    std::vector<ExplainedCall> own = step.calls;  // a whole transaction lists its commit first
+    std::rotate(own.begin(), own.begin() + (own.empty() ? 0 : 1), own.end());
+    for (const ExplainedCall& call : own) {
+      if (call.step_number <= (latest.contains(handler) ? calls[latest[handler]].step_number : 0))
         continue;
       latest[handler] = calls.size();
-      calls.push_back({&step, call.step_number});
+      calls.push_back({call, &step});
     }
-    if (!latest.contains(handler) || step.changes.empty()) continue;
-    StepCall& last = calls[latest[handler]];
-    last.changes_data = true;
-    last.commits = std::any_of(step.calls.begin(), step.calls.end(), [&](const ExplainedCall& one) {
-      return one.step_number < last.number;
-    });
+    if (latest.contains(handler) && !step.changes.empty())
+      calls[latest[handler]].changes_data = true;
   }
   return calls;
 }
@@ -330,26 +324,31 @@ Phrase concurrency_question(const Explanation& run) {
   Phrase repetition;
   for (auto first = calls.begin(); first != calls.end(); ++first) {
     const ExplainedStep& own = *first->shown;
-    const auto next = std::find_if(first + 1, calls.end(), [&](const StepCall& later) {
-      return later.shown->sender_handler == own.sender_handler;
-    });
+    const auto is_own = [&](const StepCall& call) {
+      return call.shown->sender_handler == own.sender_handler;
+    };
+    const auto next = std::find_if(first + 1, calls.end(), is_own);
     for (auto other = first + 1; other != calls.end(); ++other) {
       const ExplainedStep& rival = *other->shown;
       if (!other->changes_data || rival.sender_handler == own.sender_handler) continue;
-      if (!first->changes_data && other < next && next != calls.end() &&
+      // A transaction hides its changes, so its commit may also follow the handler's next step.
+      const bool interrupts =
+          std::any_of(other, calls.end(), is_own) && (other < next || other->is_commit);
+      if (!first->changes_data && !first->is_uncommitted_write && interrupts &&
           (rival.node == own.node || rival.node == next->shown->node)) {
         const Phrase name = rival.sender == own.sender ? phrase("another handler")
                                                        : Phrase(run.nodes[rival.sender]);
-        if (other->commits) {  // the commit follows `other`, and may also follow `next`
+        if (other->is_commit) {
           return phrase("What if {} commits only after {} has run step {}?",
-                        {name, run.nodes[own.sender], first->number});
+                        {name, run.nodes[own.sender], first->step_number});
         }
         return phrase("What if {} runs step {} while {} is between steps {} and {}?",
-                      {name, other->number, run.nodes[own.sender], first->number, next->number});
+                      {name, other->step_number, run.nodes[own.sender], first->step_number,
+                       next->step_number});
       }
-      if (run.decided_us && other->number == first->number &&
+      if (run.decided_us && !other->is_commit && other->step_number == first->step_number &&
           rival.message.english() == own.message.english())
-        repetition = phrase("What if step {} runs twice?", {other->number});
+        repetition = phrase("What if step {} runs twice?", {other->step_number});
     }
   }
   return repetition;
