@@ -47,7 +47,8 @@ export const fixes = {
       'and store that. Do not order events by their dates, because two can share a second.',
     handlesConcurrency:
       'Let the database decide instead of reading first: use a unique key, or an UPDATE with the arithmetic ' +
-      'and the condition in it. If you must read first, do so with FOR UPDATE, in a transaction. ' +
+      'and the condition in it. If you must read first, or the condition is about other rows, first read them ' +
+      'with FOR UPDATE, in a transaction. ' +
       'A query that finds no row locks nothing, so lock the parent row before an INSERT.',
     reportsFailures: awaited,
     replaced:
