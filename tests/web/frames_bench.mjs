@@ -58,7 +58,7 @@ await at.command('lab');
 console.log(`a frame of the lab while 24 nodes gossip: ${(await mean_frame_ms()).toFixed(1)} ms`);
 const metrics = await page.context().newCDPSession(page);
 for (const { id } of await page.evaluate(() => JSON.parse(window.Module.ccall('page_library', 'string', [], [])))) {
-  if (!id.startsWith('play-')) continue;
+  if (!id.startsWith('play-') || id === 'play-diagram') continue;  // the diagram has no traffic
   await at.command('open', id);
   const first_ms = await mean_frame_ms();
   await at.command('chaos', 'on');
