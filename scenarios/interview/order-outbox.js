@@ -40,13 +40,14 @@ export class Warehouse {
   }
 }
 
-function placeOrder({ server }) {
-  return server.Place({ order: "order-7" })
-    .catch(askToRetry) // with begin
-}
-
 export const scenario = design({
-  ada: Client.with({ attempts: 1, call: placeOrder }),
+  ada: Client.with({
+    attempts: 1,
+    call({ server }) {
+      return server.Place({ order: "order-7" })
+        .catch(askToRetry) // with begin
+    },
+  }),
   server: Orders,
   relay: Relay, // with relay
   warehouse: Warehouse,
