@@ -154,6 +154,19 @@ TEST_CASE("interview: a commit has the number of the step Commit") {
   CHECK(numbers == std::vector<std::size_t>{4, 4});
 }
 
+TEST_CASE("interview: the question finds the commit of a transaction that has a catch") {
+  Scenario problem = experiment("flash-sale");
+  Challenge changed = *problem.challenge;
+  for (InterviewStep& step : changed.interview.steps) {
+    if (step.id == "begin")
+      step.options.front().close = "}).catch((failure) => { throw failure; });";
+  }
+  problem.challenge = share_challenge(changed);
+  const Answer answer{
+      1, {{"request", {"begin:read-committed", "read:plain", "write:subtract", "commit"}}}};
+  CHECK(challenge::grade(problem, answer).reason.english().contains(" commits only after "));
+}
+
 TEST_CASE("interview: a proof claims no more than the problem's script has checked") {
   const auto graded = [](const std::string& from, const std::string& to) {
     Scenario problem = experiment("ride-dispatch");

@@ -306,10 +306,12 @@ std::vector<StepCall> step_calls(const Explanation& run) {
     std::vector<ExplainedCall> own = step.calls;  // a whole transaction lists its commit first
     std::rotate(own.begin(), own.begin() + (own.empty() ? 0 : 1), own.end());
     for (const ExplainedCall& call : own) {
-      if (call.step_number <= (latest.contains(handler) ? calls[latest[handler]].step_number : 0))
-        continue;
+      const std::size_t reached = latest.contains(handler) ? calls[latest[handler]].step_number : 0;
+      if (call.step_number <= reached && !call.is_commit) continue;
       latest[handler] = calls.size();
       calls.push_back({call, &step});
+      // A commit has no line if the transaction is not awaited directly, as before a `.catch()`.
+      calls.back().step_number = std::max(call.step_number, reached);
     }
     if (latest.contains(handler) && !step.changes.empty())
       calls[latest[handler]].changes_data = true;
