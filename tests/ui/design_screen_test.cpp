@@ -75,6 +75,27 @@ struct Designer : Harness {
   }
 };
 
+TEST_CASE("design: the run of code with an error is never called the last working version") {
+  const std::string endless = replaced(checkout(), "const paid =", "for (;;); const paid =");
+  std::string address;
+  {
+    Designer designer;
+    designer.clicks("check");
+    designer.types(endless);
+    CHECK(designer.draws("last working version"));
+    CHECK(designer.seen()["sequence"]["property"] == "charged_at_most_once");
+    address = designer.app->workspace().address();
+  }
+  Designer reloaded;
+  REQUIRE(reloaded.app->open_address(address));
+  reloaded.settle();
+  CHECK(reloaded.draws("It throws even without faults"));
+  CHECK_FALSE(reloaded.draws("last working version"));
+  CHECK(!reloaded.app->change_code(endless + "(", CodeChange::typed));
+  reloaded.settle();
+  CHECK(reloaded.draws("has an error too"));
+}
+
 TEST_CASE("design: Verify opens the finding, which stays through edits until the fix passes") {
   Designer designer;
   CHECK(designer.draws("Not verified yet"));

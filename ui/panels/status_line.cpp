@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "core/run/faulty_property.h"
 #include "ui/analysis/shown_violation.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
@@ -36,10 +37,12 @@ RunStatus status_without_violation(const Scene& scene, bool is_decided) {
 RunStatus run_status(const Scene& scene) {
   const Palette& p = palette();
   if (!scene.code_error.empty()) {
+    const bool throws = handler_error(scene.timeline->head().properties()) != nullptr;
     return {Icon::warning,
             p.orange,
             std::string(t("The code has an error")),
-            std::string(t("The run still uses the last working version.")),
+            std::string(throws ? t("The run still uses an earlier version, which has an error too.")
+                               : t("The run still uses the last working version.")),
             {}};
   }
   const std::vector<PropertyState>& now = scene.session().properties();

@@ -148,6 +148,7 @@ bool DesignLoop::advance(Workspace& workspace) {
   if (workspace.is_figure) try_proposed_fix(workspace);
   // The previous steps stay on the screen until those of the edited code are known.
   workspace.sequence.is_frozen = wants_finding_ && workspace.sequence.explanation;
+  if (!workspace.sequence.is_frozen) shows_faulty_version_ = throws_by_itself_;
   if (!state_.shows_run && !workspace.sequence.is_open) open_sequence(workspace);
   return has_replayed;
 }

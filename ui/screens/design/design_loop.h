@@ -67,6 +67,8 @@ class DesignLoop {
   bool is_settled() const { return !wants_result_ && (!wants_finding_ || throws_by_itself_); }
   // The code throws in the design's own run, as half-typed code does. The finding then waits.
   bool throws_by_itself() const { return throws_by_itself_; }
+  // The steps on the screen, which may be older than the code, come from a version that throws.
+  bool shows_faulty_version() const { return shows_faulty_version_; }
   bool has_job() const { return job_.is_running() || fix_job_.is_running(); }
   // Null unless a figure's current code fails and proposes a fix.
   const FixTrial* fix_trial() const { return fix_ && fix_->design == design_ ? &*fix_ : nullptr; }
@@ -93,6 +95,7 @@ class DesignLoop {
   DesignState& state_;
   Setup design_;  // of the current code
   bool throws_by_itself_ = false;
+  bool shows_faulty_version_ = false;
   bool wants_result_ = false;
   bool wants_finding_ = false;  // the finding's run is to be opened as soon as it is known
   std::optional<RunKey> opened_run_;

@@ -14,9 +14,15 @@
 namespace netsplit::ui {
 namespace {
 
-DesignNotice code_error_notice() {
+DesignNotice code_error_notice(const Workspace& workspace, const DesignLoop& loop) {
+  std::string_view text = t("The result below is about the last working version.");
+  if (loop.shows_faulty_version()) {
+    text = workspace.code_error.empty()
+               ? t("It throws even without faults. Fix that first.")
+               : t("The run still uses an earlier version, which has an error too.");
+  }
   return {Icon::warning, palette().orange, std::string(t("The code has an error")),
-          std::string(t("The result below is about the last working version."))};
+          std::string(text)};
 }
 
 std::string quoted_property(std::string_view name) {
@@ -143,7 +149,7 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
   using Outcome = ReplayedFinding::Outcome;
   const Palette& p = palette();
   if (!loop.state().finding) return std::nullopt;
-  if (loop.throws_by_itself() && loop.is_replaying()) return code_error_notice();
+  if (loop.throws_by_itself() && loop.is_replaying()) return code_error_notice(workspace, loop);
   const DesignVerdict* verdict = loop.current_verdict(workspace);
   const ReplayedFinding* replayed = loop.current_replay();
   if (replayed == nullptr) {
@@ -184,12 +190,8 @@ std::optional<DesignNotice> replay_notice(const Workspace& workspace, const Desi
 }
 
 std::optional<DesignNotice> steps_notice(const Workspace& workspace, const DesignLoop& loop) {
-  if (!workspace.code_error.empty()) return code_error_notice();
-  if (loop.throws_by_itself()) {
-    if (loop.is_replaying()) return code_error_notice();
-    return DesignNotice{Icon::warning, palette().orange, std::string(t("The code has an error")),
-                        std::string(t("It throws even without faults. Fix that first."))};
-  }
+  if (!workspace.code_error.empty() || loop.throws_by_itself())
+    return code_error_notice(workspace, loop);
   const CheckerTask& task = workspace.checker.task(JobKind::verify);
   if (!task.error.empty()) {
     return DesignNotice{Icon::cross, palette().vermilion, std::string(t("Verify has failed")),
