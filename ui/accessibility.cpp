@@ -332,13 +332,14 @@ void write_checker(JsonBuilder& out, const Workspace& workspace) {
 }
 
 // What an editor shows in the code.
-void write_code_marks(JsonBuilder& out, const Scene& scene) {
+void write_code_marks(JsonBuilder& out, const Workspace& scene) {
   const Session& session = scene.session();
   const Trace& trace = scene.timeline->trace();
   const EventIndex chosen =
       scene.selected_event != no_event ? scene.selected_event : session.events() - 1;
   const bool has_editor = scene.stage.has_code_editor;
   out.key("code").open('{').key("shown").flag(has_editor);
+  out.key("is_from_link").flag(scene.has_code_from_link());
   out.key("run").number(static_cast<std::int64_t>(scene.generation()));
   out.key("beside_result").flag(scene.stage.is_code_beside_result).key("marks").open('[');
   for (const CodeMark& mark : scene.stage.code_marks) {

@@ -120,13 +120,12 @@ App::~App() = default;
 
 bool App::restore() {
   Workspace& workspace = *workspace_;
-  if (workspace.host.kept.empty()) return false;
-  if (const auto kept = read_saved_session(workspace.host.kept); !kept) {
-    workspace.say_toast(kept.error_phrase());
+  const std::string work = workspace.saved.work;
+  if (work.empty()) {
+    const Result<SavedSession> kept = read_saved_session(workspace.host.kept);
+    if (!kept && !workspace.host.kept.empty()) workspace.say_toast(kept.error_phrase());
     return false;
   }
-  const std::string work = workspace.saved.work;
-  if (work.empty()) return false;
   const Status done =
       work.front() == '{' ? workspace.open_file(work, "") : workspace.open_address(work);
   if (!done)

@@ -53,9 +53,9 @@
 
   /** @type {(id: string) => SavedDesign | undefined} */
   function find(id) {
-    const { text, running, address, at_ms, is_attempt = false } = read(key_of(id));
+    const { text, running, address, at_ms, is_attempt = false, is_shared = false } = read(key_of(id));
     if (typeof text !== 'string' || typeof running !== 'string') return undefined;
-    return { id, text, running, address, is_attempt, at_ms: Number.isNaN(new Date(at_ms).getTime()) ? 0 : Number(at_ms) || 0 };
+    return { id, text, running, address, is_attempt, is_shared, at_ms: Number.isNaN(new Date(at_ms).getTime()) ? 0 : Number(at_ms) || 0 };
   }
 
   /** @returns {SavedDesign[]} The latest first. */
@@ -65,22 +65,37 @@
       .sort((one, other) => other.at_ms - one.at_ms);
   }
 
+  /** @type {(id: string, changes: object) => boolean} Returns false if the browser refuses the write, and warns once. */
+  function store_design(id, changes) {
+    netsplit.protect_storage();
+    if (update(key_of(id), changes)) return true;
+    if (!has_warned) {
+      netsplit.say(netsplit.words('This browser cannot save your design, because its storage is full or disabled. ' +
+        'Use Download to keep a copy.'));
+    }
+    has_warned = true;
+    return false;
+  }
+
   /** @type {DesignStore['save']} */
   function save(before, text, running) {
     if (before.text === text && before.running === running) return before;
     const stored = find(before.id);
     const was_changed_elsewhere = stored && stored.text !== before.text && stored.text !== text;
     const id = was_changed_elsewhere ? new_id() : before.id;
-    const { is_attempt } = before;
-    if (!update(key_of(id), { text, running, is_attempt, address: undefined, at_ms: Date.now() }) && !has_warned) {
-      has_warned = true;
-      netsplit.say(netsplit.words('This browser cannot save your design, because its storage is full or disabled. ' +
-        'Use Download to keep a copy.'));
-    } else if (was_changed_elsewhere && !is_attempt) {
+    const { is_shared } = before;
+    if (store_design(id, { text, running, is_shared, address: undefined, at_ms: Date.now() }) && was_changed_elsewhere) {
       netsplit.say(netsplit.words('Another tab has changed this design, so My designs now has both versions. This one is “{}”.',
         unique_names().get(id)));
     }
-    return { id, text, running, is_attempt };
+    return { id, text, running, is_shared };
+  }
+
+  /** @type {DesignStore['adopt']} */
+  function adopt(shared, text, running) {
+    const own = { ...save(shared, text, running), is_shared: false };
+    update(key_of(own.id), { is_shared: false });
+    return own;
   }
 
   /** @type {DesignStore['title_of']} */
@@ -119,7 +134,7 @@
 
   /** @type {DesignStore} */
   const store = {
-    all, find, save, title_of, download,
+    all, find, save, adopt, title_of, download,
     create: () => ({ id: new_id() }),
     last_visit: () => read(visit_key),
     save_visit: (changes) => void update(visit_key, changes),
@@ -132,8 +147,10 @@
     const time = new Intl.DateTimeFormat(netsplit.language, { dateStyle: 'medium', timeStyle: 'short' });
     const names = unique_names();
     // Some browsers put a narrow space before "PM", which the window's font lacks.
-    const lines = all().filter(({ id }) => names.has(id))
-      .map(({ id, at_ms }) => [id, names.get(id), at_ms ? time.format(at_ms).replace(/\s/g, ' ') : ''].join('\t'));
+    const lines = all().filter(({ id }) => names.has(id)).map(({ id, at_ms, is_shared }) => {
+      const about = [at_ms ? time.format(at_ms).replace(/\s/g, ' ') : '', is_shared ? netsplit.words('from a link') : ''];
+      return [id, names.get(id), about.filter(Boolean).join(' · ')].join('\t');
+    });
     listing = { language: netsplit.language, text: lines.join('\n') };
     return listing.text;
   };
@@ -149,6 +166,22 @@
     listing = undefined;
     unstored.delete(key_of(id));
     try { localStorage.removeItem(key_of(id)); } catch { /* the browser stores nothing */ }
+  };
+
+  netsplit.export_designs = () => JSON.stringify(all());
+
+  /** @type {(list: string) => number} Adds the designs of export_designs() whose text is not saved here, and counts them. */
+  netsplit.restore_designs = function (list) {
+    const known_texts = new Set(all().map(({ text }) => text));
+    let count = 0;
+    for (const { id, text, running, is_attempt, is_shared, at_ms } of JSON.parse(list)) {
+      if (known_texts.has(text)) continue;
+      known_texts.add(text);
+      const is_free = /^\d+-\w+$/.test(id) && !find(id);
+      store_design(is_free ? id : new_id(), { text, running, is_attempt, is_shared, at_ms });
+      if (!is_attempt) count++;
+    }
+    return count;
   };
 
   window.addEventListener('storage', ({ key }) => {

@@ -6,14 +6,36 @@
   // By folder: another Netsplit on the same host keeps its own.
   const key = 'netsplit ' + new URL('.', location.href).pathname;
 
-  const longest = 600_000;  // what is longer is damaged anyway
+  let has_progress = false;  // the user has made some during this visit
+  let has_warned = false;
 
   netsplit.keep = function (text) {
     if (netsplit.awaits_code || (netsplit.translating && !netsplit.running)) return;
-    try { localStorage.setItem(key, text); } catch { /* full, or the browser keeps nothing: the run is in the address */ }
+    try {
+      localStorage.setItem(key, text);
+    } catch {
+      if (!has_progress || has_warned) return;
+      has_warned = true;
+      netsplit.say(netsplit.words('This browser cannot save your work, because its storage is full or disabled. ' +
+        'Choose “Save all my work” in the menu before you leave.'));
+    }
   };
   netsplit.kept = function () {
-    try { return (localStorage.getItem(key) || '').slice(0, longest); } catch { return ''; }
+    try { return localStorage.getItem(key) ?? ''; } catch { return ''; }
+  };
+  netsplit.set_kept_aside = function () {
+    try {
+      const unreadable = netsplit.kept();
+      localStorage.removeItem(key);  // the storage may have no room for two copies
+      localStorage.setItem(`${key} unreadable ${Date.now()}`, unreadable);
+    } catch { /* the browser stores nothing */ }
+  };
+
+  // A browser may delete storage that is not persistent. Firefox asks the user, so the request waits for the first progress.
+  netsplit.protect_storage = function () {
+    if (has_progress || netsplit.framing) return;
+    has_progress = true;
+    navigator.storage?.persist?.().catch(() => {});
   };
 
   // The presenter's text size belongs to this screen, so it is stored apart from the work.

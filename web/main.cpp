@@ -26,6 +26,7 @@
 #include "ui/toolkit/damage.h"
 #include "ui/toolkit/json_builder.h"
 #include "ui/toolkit/theme.h"
+#include "ui/workspace/saved_session.h"
 #include "web/browser_fonts.h"
 #include "web/interpreter_channel.h"
 #include "web/jobs.h"
@@ -48,6 +49,12 @@ EM_JS(void, js_designs, (),
       { Module.ccall("page_designs", null, ["string"], [netsplit.designs_text()]); });
 EM_JS(void, js_on_design, (const char* action, const char* id),
       { netsplit[UTF8ToString(action)](UTF8ToString(id)); });
+EM_JS(void, js_export_designs, (),
+      { netsplit.file = new TextEncoder().encode(netsplit.export_designs()); });
+EM_JS(int, js_restore_designs, (const char* list),
+      { return netsplit.restore_designs(UTF8ToString(list)); });
+EM_JS(void, js_protect_storage, (), { netsplit.protect_storage(); });
+EM_JS(void, js_set_kept_aside, (), { netsplit.set_kept_aside(); });
 EM_JS(void, js_restart_figure, (), { netsplit.restart_figure(); });
 EM_JS(int, js_is_embedded, (), { return !!netsplit.framing; });
 EM_JS(void, js_open_url, (const char* url),
@@ -67,7 +74,7 @@ EM_JS(void, js_place_editor, (float x, float y, float width, float height, float
   if (netsplit.editor) netsplit.editor.place(x, y, width, height, zoom);
 });
 EM_JS(void, js_keep, (const char* text), { netsplit.keep(UTF8ToString(text)); });
-EM_JS(void, js_kept, (), { Module.ccall("page_kept", null, ["string"], [netsplit.kept()]); });
+EM_JS(void, js_kept, (), { netsplit.file = new TextEncoder().encode(netsplit.kept()); });
 EM_JS(void, js_drawn, (int moving, int light), { netsplit.drawn(!!moving, !!light); });
 EM_JS(void, js_ready, (), { netsplit.ready(); });
 EM_JS(void, js_no_context, (), { netsplit.no_webgl(); });
@@ -99,7 +106,6 @@ struct Page {
   double drawn_ms = 0;
   ImGuiMouseCursor cursor = ImGuiMouseCursor_Arrow;
   unsigned frames = 0;
-  std::string kept;  // by the last visit
   std::vector<ui::SavedDesign> designs;
   std::function<void()> confirm_copy;
   std::function<bool()> waiting;  // what is opened when the interpreter is there
@@ -232,6 +238,25 @@ void start_imgui() {
 void after_scripts(const char* command, std::string_view id);
 bool open_or_wait(std::function<bool()> open);
 
+std::string taken_file() {
+  std::string bytes(static_cast<std::size_t>(js_file_bytes()), '\0');
+  js_take_file(bytes.data());
+  return bytes;
+}
+
+// The text is handed over as a file, because it may be too long for the stack.
+std::string stored_session() {
+  js_kept();
+  return taken_file();
+}
+
+// A session that this version cannot read is not overwritten, because another version may read it.
+void store_session(const std::string& text) {
+  const std::string before = stored_session();
+  if (!before.empty() && !ui::read_saved_session(before)) js_set_kept_aside();
+  js_keep(text.c_str());
+}
+
 ui::Host host() {
   ui::Host host;
   host.copy_text = [](const std::string& text) { js_copy(text.c_str()); };
@@ -250,6 +275,11 @@ ui::Host host() {
   host.open_design = [](const std::string& id) { js_on_design("open_design", id.c_str()); };
   host.download_design = [](const std::string& id) { js_on_design("download_design", id.c_str()); };
   host.delete_design = [](const std::string& id) { js_on_design("delete_design", id.c_str()); };
+  host.export_designs = [] {
+    js_export_designs();
+    return taken_file();
+  };
+  host.restore_designs = [](const std::string& list) { return js_restore_designs(list.c_str()); };
   host.restart_figure = js_restart_figure;
   host.open_url = [](const std::string& url) { js_open_url(url.c_str()); };
   host.page_address = [] {
@@ -266,10 +296,10 @@ ui::Host host() {
     js_save(name.c_str(), bytes.data(), static_cast<int>(bytes.size()));
     return name;
   };
-  host.keep = [](const std::string& text) { js_keep(text.c_str()); };
-  js_kept();
-  host.kept = page.kept;
-  host.kept_now = [] { return js_kept(), page.kept; };
+  host.keep = store_session;
+  host.kept = stored_session();
+  host.kept_now = stored_session;
+  host.protect_storage = js_protect_storage;
   host.jobs = jobs_in_workers();
   host.reduced_motion = js_matches("(prefers-reduced-motion: reduce)") != 0;
   host.prefers_light = js_matches("(prefers-color-scheme: light)") != 0;
@@ -278,12 +308,6 @@ ui::Host host() {
   }
   host.touch = js_matches("(pointer: coarse)") != 0;
   return host;
-}
-
-std::string taken_file() {
-  std::string bytes(static_cast<std::size_t>(js_file_bytes()), '\0');
-  js_take_file(bytes.data());
-  return bytes;
 }
 
 // What holds a script counts as opened, and is when the interpreter has come.
@@ -429,7 +453,6 @@ EMSCRIPTEN_KEEPALIVE void page_copied(int is_accepted) {
   if (confirm && is_accepted) confirm();
   wake();
 }
-EMSCRIPTEN_KEEPALIVE void page_kept(const char* text) { page.kept = text; }
 EMSCRIPTEN_KEEPALIVE void page_restore() {
   if (!open_or_wait([] { return page.app->restore(); })) page.app->start();
 }

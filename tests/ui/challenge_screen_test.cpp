@@ -294,8 +294,7 @@ TEST_CASE("challenge screen: edited code survives another challenge, a link and 
     REQUIRE(player.app->change_code(edited, CodeChange::typed));
     REQUIRE(player.app->open_link(player.copied));
     CHECK(*player.app->code() == original);
-    CHECK(player.seen()["toast"] ==
-          "A change here replaces your saved attempt. To continue yours, open it from Challenges.");
+    CHECK(!player.offered("Restore my previous attempt").empty());
     player.open("fix-double-charge");
     player.open("fix-lamport-clock");
     CHECK(player.seen()["toast"] == "Restored your last attempt.");
@@ -431,22 +430,10 @@ TEST_CASE("challenge screen: playing somebody's attack to its end keeps the play
   link.cursor_us = milliseconds(1);
   REQUIRE(player.app->open_link(encode_share_link(link).value()));
   player.act("seek=12s");
-  REQUIRE(player.solved_count() == 1);
+  REQUIRE(player.state()["solved"] == true);
+  CHECK(player.solved_count() == 0);
   player.open("break-lock");
   CHECK(player.node("bob")["condition"] == "paused");
-}
-
-TEST_CASE(
-    "challenge screen: tabs keep the newer draft, and drafts never make a session unreadable") {
-  SavedSession saved, other;
-  saved.drafts = {{"a", {2, "#v1.new"}}, {"b", {1, "#v1.old"}}};
-  other.drafts = {{"a", {1, "#v1.old"}}, {"b", {2, ""}}};
-  saved.merge_progress(read_saved_session(write_saved_session(other)).value());
-  CHECK(saved.drafts["a"].link == "#v1.new");
-  CHECK(saved.drafts["b"].link.empty());
-  CHECK(saved.done.empty());
-  for (int i = 0; i < 50; ++i) saved.drafts[std::to_string(i)] = {1, std::string(32'000, 'x')};
-  CHECK(read_saved_session(write_saved_session(saved)).ok());
 }
 
 TEST_CASE("challenge screen: a wrong \"impossible\" costs moves, even in a later visit") {

@@ -6,6 +6,7 @@
 
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
+#include "ui/screen_picture.h"
 #include "ui/workspace/jobs_at_once.h"
 #include "ui/workspace/workspace.h"
 
@@ -132,7 +133,6 @@ TEST_CASE("interview screen: only the last round solves a problem, and a link ea
   reader.frames(5);
   CHECK(reader.state()["solved"] == true);
   CHECK(reader.app->workspace().saved.solved.empty());
-  // An edit of the link's answer replaces the reader's own, which can still be restored.
   reader.use("add=request.expire");
   reader.use("restore");
   CHECK(reader.steps() == Steps{"request.get"});
@@ -159,8 +159,40 @@ TEST_CASE("interview screen: the answer outlasts the editor, the lab and another
   candidate.open("cache-fill");
   candidate.open("seat-booking");
   CHECK(candidate.phase() == "passed");
-  candidate.use("restore");
+  candidate.use("attempts");
+  REQUIRE(candidate.press("attempts.open.2"));
+  CHECK(candidate.seen()["overlay"] == "none");
   CHECK(candidate.steps() == own);
+}
+
+TEST_CASE("interview screen: the sequence diagram has pixels, and a press selects its step") {
+  for (const float width : {1366.f, 390.f}) {
+    Candidate candidate("ride-dispatch", width);
+    for (const char* control : {"add=request.read", "add=request.assign", "test", "view"})
+      candidate.use(control);
+    const nlohmann::json rows = Harness::named(candidate.seen()["controls"], "sequence.rows");
+    REQUIRE(!rows.is_null());
+    const picture::Picture drawn = window_picture(candidate.app->workspace(), {width, 1600});
+    const picture::Pixels pixels = picture::paint(drawn, 1).value();
+    const int left = rows["x"], top = rows["y"], row_width = rows["w"];
+    const auto red_at = [&](int x, int y) {
+      return pixels.rgb[static_cast<std::size_t>(y * pixels.width + x) * 3];
+    };
+    int inked = 0;
+    for (int y = top; y < top + 300; ++y) {
+      for (int x = left; x < left + row_width - 1; ++x) inked += red_at(x, y) != red_at(x + 1, y);
+    }
+    CHECK(inked > 3000);
+    const std::size_t last_row = candidate.app->workspace().sequence.row;
+    REQUIRE(candidate.press("sequence.back"));
+    CHECK(candidate.app->workspace().sequence.row != last_row);
+    const std::size_t step_count = candidate.seen()["sequence"]["rows"].size();
+    REQUIRE(candidate.press("sequence.every_message"));
+    CHECK(candidate.seen()["sequence"]["rows"].size() > step_count);
+    REQUIRE(candidate.press("sequence.copy"));
+    CHECK(candidate.copied.contains("Dana"));
+    CHECK(candidate.phase() == "broken");
+  }
 }
 
 TEST_CASE("interview screen: the keyboard alone passes a round") {

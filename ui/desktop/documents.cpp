@@ -148,10 +148,10 @@ void Documents::update() {
   if (workspace_.toast.tone == Tone::bad &&
       asks_for_consent(workspace_.toast.text(), last_opening_))
     return;
-  const auto draft = workspace_.saved.drafts.find(workspace_.scenario.id);
-  if (!has_switched || !shows(ScreenKind::challenge) || draft == workspace_.saved.drafts.end())
-    return;
-  if (const Result<ShareLink> link = decode_share_link(draft->second.link); !link)
+  if (!has_switched || !shows(ScreenKind::challenge)) return;
+  const SavedAttempt* latest = latest_own_attempt(workspace_.saved, workspace_.scenario.id);
+  if (latest == nullptr) return;
+  if (const Result<ShareLink> link = decode_share_link(latest->link); !link)
     asks_for_consent(link.error(), last_opening_);
 }
 
@@ -331,7 +331,7 @@ Status Documents::show_file(const FollowedFile& file, const std::string& text, b
       return Done{};
     const Time at_us = workspace_.timeline->cursor_us();
     Status opened = app_.open_file(text, name);
-    if (!opened) return opened;
+    if (!opened || kind == FileKind::saved_work) return opened;
     if (keeps_place && replaces_run)
       workspace_.seek_time(std::min(at_us, workspace_.session().setup().until_us));
   }

@@ -83,6 +83,8 @@ void contents(Workspace& workspace) {
   entry(workspace, "sequence");
   entry(workspace, "save_picture", "svg");
   entry(workspace, "save_picture", "png");
+  entry(workspace, "save_work");
+  entry(workspace, "restore_work");
   rule();
   const std::array<std::string, 3> themes{std::string(t("System")), std::string(t("Dark")),
                                           std::string(t("Light"))};

@@ -75,6 +75,8 @@ void overlays(Workspace& workspace, OverlayState& state, float width, float heig
     keys_overlay(workspace, width, height);
   else if (workspace.overlay == Overlay::request)
     request_overlay(workspace, state.request, width, height);
+  else if (workspace.overlay == Overlay::attempts)
+    attempts_overlay(workspace, state.attempts, width, height);
   else
     share_overlay(workspace, state.share, width, height);
   if (outside) workspace.overlay = Overlay::none;

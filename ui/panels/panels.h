@@ -1,6 +1,7 @@
 // The panels round the network. Each is drawn into a column of its region.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -71,10 +72,16 @@ struct RequestState {
   float height = 0;  // that the dialog needed in the last frame
 };
 
+struct AttemptsState {
+  std::map<std::string, std::vector<std::string>> summaries;  // by an attempt's link
+  float height = 0;  // that the dialog needed in the last frame
+};
+
 struct OverlayState {
   PaletteState palette;
   ShareState share;
   RequestState request;
+  AttemptsState attempts;
 };
 
 // The data views beside the network, in Places::views; and in a column, where there is no room
@@ -104,6 +111,7 @@ Dialog begin_dialog(Workspace& workspace, const char* name, ImVec2 size, ImVec2 
 float end_dialog(const Dialog& dialog, float bottom);
 void palette_overlay(Workspace& workspace, PaletteState& state, float width, float height);
 void request_overlay(Workspace& workspace, RequestState& state, float width, float height);
+void attempts_overlay(Workspace& workspace, AttemptsState& state, float width, float height);
 void keys_overlay(Workspace& workspace, float width, float height);
 // The window's menu, opened by a button of the top bar.
 void main_menu(Workspace& workspace, const Rect& button_rect);

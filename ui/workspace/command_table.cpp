@@ -9,6 +9,7 @@
 #include "ui/workspace/lesson_commands.h"
 #include "ui/workspace/live_commands.h"
 #include "ui/workspace/sharing.h"
+#include "ui/workspace/work_file.h"
 
 namespace netsplit::ui {
 namespace {
@@ -473,6 +474,14 @@ const Command navigation_commands[] = {
      .icon = Icon::folder,
      .title = translatable("Open a file"),
      .key_does = translatable("Open a file")},
+    {.name = "save_work",
+     .act = [](Workspace& w, std::string_view) -> Status { return save_work_file(w); },
+     .icon = Icon::save,
+     .title = translatable("Save all my work")},
+    {.name = "restore_work",
+     .act = plain<&Workspace::ask_for_file>,
+     .icon = Icon::folder,
+     .title = translatable("Restore my work")},
 };
 
 const Command export_commands[] = {

@@ -71,25 +71,6 @@ Status Workspace::copy_picture() {
   return Done{};
 }
 
-void Workspace::merge_progress_of_other_tabs() {
-  if (const auto other = read_saved_session(host.kept_now ? host.kept_now() : ""))
-    saved.merge_progress(other.value());
-}
-
-void Workspace::keep() {
-  if (!host.keep || embedded) return;
-  note_finished_lesson();
-  merge_progress_of_other_tabs();
-  if (!is_page(screen->kind())) {
-    saved.work = address();
-    // A run that no link holds is saved as the file that opens it.
-    const ParsedAddress parsed = parse_address(saved.work).value();
-    if (parsed.screen && parsed.rest.empty())
-      saved.work = write_scenario(screen->link(*this).scenario);
-  }
-  host.keep(write_saved_session(saved));
-}
-
 void Workspace::copy_scenario() {
   copy_to_clipboard(*this, write_scenario(screen->link(*this).scenario),
                     phrase("Copied the scenario as JSON."));

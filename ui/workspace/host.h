@@ -45,6 +45,10 @@ struct Host {
   std::function<void(const std::string& id)> open_design;
   std::function<void(const std::string& id)> download_design;
   std::function<void(const std::string& id)> delete_design;
+  // All saved designs as a JSON list, for the file of work_file.h. Restoring adds the designs that
+  // the host lacks, and returns their number.
+  std::function<std::string()> export_designs;
+  std::function<int(const std::string& list)> restore_designs;
   std::function<void(bool)> record;  // films the window; false: saves what was filmed
   std::function<void(const std::string&)> open_url;  // in another tab, or in the browser
   std::function<void()> restart_figure;  // opens the figure's own address again, after this frame
@@ -53,6 +57,8 @@ struct Host {
   // Keeps a text (ui/workspace/saved_session.h) for the next visit, which finds it in `kept`.
   std::function<void(const std::string&)> keep;
   std::function<std::string()> kept_now = {};  // another window may have kept its own since
+  // The user has made progress, which the host should protect from automatic deletion.
+  std::function<void()> protect_storage = [] {};
   // The host shows its own dialog and hands the file to App::open_file.
   std::function<void()> choose_file;
   // A page fetches what experiments and protocols say in German, and hands it to

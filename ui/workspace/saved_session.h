@@ -26,10 +26,15 @@ struct SolvedChallenge {
   std::string link;
 };
 
-// The player's latest attempt at a built-in challenge.
-struct ChallengeDraft {
-  std::int64_t revision = 0;  // increases with each change, so that tabs agree on the latest draft
-  std::string link;           // empty after the player has discarded the draft
+// One attempt at a challenge or an interview problem. attempts.h has the rules for changing it.
+struct SavedAttempt {
+  // Every change takes a revision above all others of its challenge, so that tabs agree on the
+  // latest version of an attempt, and on the latest attempt.
+  std::int64_t revision = 0;
+  std::string link;  // empty if this entry only records that the player has started over
+  bool is_accepted = false;
+  bool is_shared = false;  // the player has edited it, but it came from a link
+  friend bool operator==(const SavedAttempt&, const SavedAttempt&) = default;
 };
 
 struct SavedSession {
@@ -42,13 +47,27 @@ struct SavedSession {
   std::string work;  // a link, a lesson's "#ID/PAGE", or a scenario file; "" none
   std::vector<SolvedChallenge> solved = {};
   const SolvedChallenge* solution_of(std::string_view id) const;
-  void record(const SolvedChallenge& solution);       // unless a better one is known
-  std::map<std::string, ChallengeDraft> drafts = {};  // by the challenge's id
+  void record(const SolvedChallenge& solution);  // unless a better one is known
+  // A key is the challenge's name, a slash and a hash. No entry is ever removed.
+  std::map<std::string, SavedAttempt> attempts = {};
   std::set<std::string> penalized = {};  // the challenges that were wrongly called impossible
-  // Adds the finished lessons, the better solutions, the newer drafts and the penalties of another
-  // tab.
+
+  // The keys of the attempts at this challenge, the latest first.
+  std::vector<std::string> attempt_keys(const std::string& challenge) const;
+  std::int64_t next_revision(const std::string& challenge) const;
+  // Returns the key of the new entry.
+  std::string add_attempt(const std::string& challenge, const SavedAttempt& attempt);
+
+  // Adds the finished lessons, the better solutions, the penalties and the attempts of another tab.
+  // Of two versions of an attempt, the later one stays.
   void merge_progress(const SavedSession& other);
+  // The same for a session from a file. Both sides may have edited an attempt since the file was
+  // saved, so both versions stay.
+  void merge_restored(const SavedSession& other);
 };
+
+// The challenge's name in a key of SavedSession::attempts.
+inline std::string challenge_in_key(const std::string& key) { return key.substr(0, key.find('/')); }
 
 // What `done` lists for a playground's goal that was met.
 inline std::string goal_key(const Scenario& playground, std::size_t index) {

@@ -77,7 +77,6 @@ struct Challenge {
   // Set when the player returns from another screen.
   struct Progress {
     std::size_t hints_shown = 0;
-    bool earns_credit = false;
     bool has_penalty = false;
   };
   std::optional<Progress> progress = {};

@@ -51,7 +51,7 @@ struct Places {
 enum class TextSize : std::uint8_t { usual, large };
 
 // What lies over the window and takes the keyboard.
-enum class Overlay : std::uint8_t { none, palette, keys, share, request };
+enum class Overlay : std::uint8_t { none, palette, keys, share, request, attempts };
 // The theme that was asked for; the system's may change meanwhile.
 enum class ThemeChoice : std::uint8_t { system, dark, light };
 inline constexpr std::array<std::string_view, 3> theme_names{"system", "dark", "light"};

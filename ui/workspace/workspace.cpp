@@ -17,7 +17,6 @@
 #include "core/scenario/script_file.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
-#include "ui/workspace/challenge_progress.h"
 #include "ui/workspace/explained_run.h"
 #include "ui/workspace/live.h"
 
@@ -136,8 +135,8 @@ Status Workspace::open_listed(std::string_view address, bool as_lesson) {
     return open_listed(copy, as_lesson);
   };
   if (defers_opening(again)) return Done{};
-  if (const auto draft = found->challenge ? find_draft(*this, id) : std::nullopt;
-      draft && start_challenge({draft->scenario, draft->cursor_us})) {
+  if (const auto latest = attempt_to_continue(*this, *found);
+      latest && start_challenge({latest->scenario, latest->cursor_us})) {
     if (toast.message.empty()) say_toast(phrase("Restored your last attempt."));
     return Done{};
   }
@@ -198,8 +197,10 @@ Status Workspace::open_link(std::string_view text, std::optional<ScreenKind> on)
   if (link.scenario.challenge) {
     Status started = start_challenge(
         {link.scenario, link.names_moment() ? std::optional(link.cursor_us) : std::nullopt});
-    if (started) begin_arrival(link);
-    return started;
+    if (!started) return started;
+    note_linked_run(link.scenario);
+    begin_arrival(link);
+    return Done{};
   }
   ScreenKind kind = on.value_or(screen_named_in(text).value_or(screen_of_link(link)));
   if (kind == ScreenKind::design && shows_network_alone()) kind = ScreenKind::lab;
@@ -211,6 +212,7 @@ Status Workspace::open_link(std::string_view text, std::optional<ScreenKind> on)
                   : open_timeline(link.scenario),
       destination_of(kind, link.scenario));
   if (!started) return started;
+  note_linked_run(link.scenario);
   if (screen->kind() != ScreenKind::lesson) seek_moment_of(link);
   begin_arrival(link);
   open_code_editor();
@@ -259,6 +261,7 @@ void Workspace::note_finished_lesson() {
       stage.subject == StageSubject::lesson_page && lesson.page > scenario.lesson.size();
   if (!finished || saved.has_read(scenario.id) || find_scenario(scenario.id) == nullptr) return;
   saved.done.push_back(scenario.id);
+  host.protect_storage();
   changed();
 }
 

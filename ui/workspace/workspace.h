@@ -13,6 +13,7 @@
 
 #include "core/scenario/registry.h"
 #include "ui/workspace/address.h"
+#include "ui/workspace/attempts.h"
 #include "ui/workspace/background_checks.h"
 #include "ui/workspace/host.h"
 #include "ui/workspace/run_document.h"
@@ -46,6 +47,7 @@ struct Workspace : RunDocument {
   std::optional<ScreenKind> run_screen;
   // The challenge that the open run came from, as the player left it.
   std::optional<to::Challenge> left_challenge;
+  Attempts attempts;  // at the challenge that was opened last
 
   // A link that has been opened, until the screen has restored its view or the user acts.
   struct Arrival {
@@ -100,6 +102,8 @@ struct Workspace : RunDocument {
   // The user has opened no run yet, and the host can open the run of the last visit.
   bool can_restore_work() const { return !run_screen && !saved.work.empty() && host.restore_work; }
   void merge_progress_of_other_tabs();
+  // The open document came from a link, and has a script that is not the library's.
+  bool has_code_from_link() const;
   // Tells the host the address at once, because the user is about to leave it.
   void flush_address();
   void tell_link();  // to the host, if it is due to learn of a change
@@ -154,6 +158,15 @@ struct Workspace : RunDocument {
     std::vector<std::string> compared;
   };
 
+  // A run that came from a link, as it was opened.
+  struct LinkedRun {
+    std::uint64_t document = 0;
+    Scenario scenario;
+    bool is_last_work = false;  // as after a reload
+  };
+
+  void note_linked_run(const Scenario& linked);
+  bool shows_unchanged_link() const;
   // Null unless the open document can still show what this address showed when it was left.
   const LeftRun* find_left_run(std::string_view address) const;
   void return_to(LeftRun left, std::size_t lesson_page);
@@ -176,6 +189,7 @@ struct Workspace : RunDocument {
   void continue_arrival();
   void follow_address();
 
+  std::optional<LinkedRun> linked_run_;
   std::string plain_address_;  // `last_link` without the run's hash
   bool was_busy_ = false;
   double compared_s_ = 0;  // when the address was last compared with the screen

@@ -31,6 +31,7 @@ root.adoptedStyleSheets = [sheet];
 host.classList.toggle('in-figure', netsplit.framing === 'figure');
 
 const bar = element('div', { id: 'bar', className: 'row' });
+const shared_notice = element('div', { id: 'shared', className: 'row', hidden: true });
 const status = element('div', { id: 'status', role: 'status' });
 const output = element('pre', { id: 'output', lang: 'en' });
 const calls = element('div', { id: 'calls' });
@@ -39,12 +40,13 @@ const lesson = new LessonPanel((source) => {
   rewrite(view, source);
   run();
 });
-root.append(bar, lesson.element, view.dom, status, output, calls);
+root.append(bar, shared_notice, lesson.element, view.dom, status, output, calls);
 
 let running = '';       // the source that the window has
 let refusal = '';       // why it does not have the text
 let edited = false;     // since this source came into the editor
 let design = designs.create();  // as it was last saved
+let is_attempt = false;  // the text belongs to a challenge
 /** @type {string | undefined} The last history entry whose address the window was seen to show. */
 let seen_entry;
 /** @type {string | undefined} The history entry that shows this design, once it is known. */
@@ -58,17 +60,20 @@ let window_place = { x: 0, y: 0, width: 0, height: 0, zoom: 1 };  // what the wi
 let beside_result = false;
 let is_editing = false;  // from a keystroke until the next click or Verify
 let revealed = { has_fault: false, step: '' };  // the marks that have been scrolled into view
-/** @type {Mirror['challenge']} */
+/** @type {Mirror['attempt']} */
 let challenge;          // as the window showed it last
+/** @type {number | undefined} The value of `challenge.replacements` when the editor took its text. */
+let taken_attempt;
 
 const text = () => view.state.doc.toString();
 
 function record_entry() {
-  if (own_entry) save_record(own_entry, { id: design.id, lesson_step: lesson.step });
+  if (own_entry) save_record(own_entry, { id: design.id, lesson_step: lesson.step, is_shared: design.is_shared });
 }
 
+// The window saves the text of a challenge with the attempt.
 function keep(source = text()) {
-  if (edited && source.trim()) design = designs.save(design, source, running);
+  if (edited && source.trim() && !is_attempt) design = designs.save(design, source, running);
   designs.save_visit({ lesson: lesson.step, open: shown.open });
   record_entry();
 }
@@ -123,7 +128,7 @@ function typed(update) {
   if (source !== design.text && replaces_design(update)) {
     keep(update.startState.doc.toString());
     // Undoing the replacement returns to the earlier design, and does not copy it.
-    design = designs.all().find((one) => one.text === source) ?? designs.create();
+    design = designs.all().find((one) => one.text === source && !one.is_attempt) ?? designs.create();
   }
   edited = is_editing = true;
   clearTimeout(run_timer);
@@ -184,14 +189,40 @@ function close() {
 }
 
 /** @param {string} source */
-const design_running = (source) => designs.all().find((one) => one.running === source);
+const design_running = (source) => designs.all().find((one) => one.running === source && !one.is_attempt);
 
-/** @type {(source: string, saved?: Design) => void} Shows the source that the window has, or else the saved design's text. */
-function take(source, saved = designs.create()) {
+/** @type {(source: string) => boolean} */
+const is_template = (source) => Object.values(templates).includes(source);
+
+/** @type {(source: string, marks: CodeMarks) => Design} The design to which a script that the window has opened belongs. */
+function design_of(source, marks) {
+  return design_running(source) ?? { ...designs.create(), is_shared: marks.is_from_link && !is_template(source) };
+}
+
+function adopt() {
+  design = designs.adopt(design, text(), running);
+  record_entry();
+  show_shared_notice();
+  view.focus();
+}
+
+function show_shared_notice() {
+  shared_notice.hidden = !design.is_shared || Boolean(netsplit.framing);
+  if (shared_notice.hidden) return;
+  fill(shared_notice, element('p', {}, words('Shared: this code came from a link. It replaces none of your designs.')),
+    button('adopt', words('Make it mine'), adopt));
+}
+
+/**
+ * Shows the source that the window has, or else the saved design's text.
+ * @type {(source: string, saved?: Design, belongs_to_challenge?: boolean) => void}
+ */
+function take(source, saved = designs.create(), belongs_to_challenge = false) {
   clearTimeout(run_timer);
   run_timer = 0;
   if (edited) keep();
   design = saved;
+  is_attempt = belongs_to_challenge;
   own_entry = undefined;
   running = source;
   refusal = shown.ran = shown.fault = '';
@@ -216,10 +247,13 @@ function take(source, saved = designs.create()) {
   if (editable >= 0) view.dispatch({ selection: { anchor: editable }, effects: EditorView.scrollIntoView(editable, { y: 'start', yMargin: 40 }) });
 }
 
-/** @param {boolean} is_restored A restored attempt gets its exact text back, which the window lacks if the text has an error. */
-function take_attempt(is_restored) {
-  const source = Module.ccall('page_code', 'string');
-  take(source, designs.all().find((one) => is_restored && one.running === source && one.id !== design.id));
+/** @type {(source: string, unfinished_code: string) => void} The window runs the source while the typed text has an error. */
+function take_attempt(source, unfinished_code) {
+  // Release 0.7.0 saved such a text among the designs. take() hands it to the window, which saves it with the attempt.
+  const earlier = unfinished_code ? undefined :
+    designs.all().find((one) => one.is_attempt && one.running === source && one.text !== source);
+  take(source, { ...designs.create(), text: unfinished_code || earlier?.text }, true);
+  if (earlier && netsplit.mirror().attempt?.unfinished_code === earlier.text) netsplit.delete_design(earlier.id);
 }
 
 // Start over empties the editor's history, so the challenge undoes that step.
@@ -240,15 +274,16 @@ function show_opened(takes_focus = true) {
 
 // Shows the window's script. After Back, Forward or a reload, that is the design which this history entry showed.
 function open_current() {
+  if (netsplit.mirror().attempt) return show_opened();  // which takes the attempt's text
   const source = Module.ccall('page_code', 'string');
   const record = current_entry() === seen_entry ? undefined : record_of(current_entry());
-  if (source && running && netsplit.framing === 'figure' && !challenge) {
+  if (source && running && netsplit.framing === 'figure') {
     running = source;
     refusal = '';
     rewrite(view, source);  // a figure has started again, and Undo brings the reader's text back
   } else if (source && record && (record.id !== design.id || source !== running)) {
     if (edited) keep();
-    take(source, designs.find(record.id) ?? { id: record.id });
+    take(source, designs.find(record.id) ?? { id: record.id, is_shared: record.is_shared });
     lesson.go_to(record.lesson_step);
   } else if (source && source === running && refusal) {
     run();  // the window may have reloaded the run, and forgotten the error
@@ -285,7 +320,7 @@ function resume(address) {
   const step = designs.last_visit().lesson ?? -1;
   const source = Module.ccall('page_code', 'string');
   const saved = design_running(source) ?? designs.all().find((one) => address && one.address === address);
-  if (!source || !(saved || Object.values(templates).includes(source))) return;
+  if (!source || !(saved || is_template(source)) || netsplit.mirror().attempt) return;
   take(source, saved);
   lesson.go_to(step);
   seen_entry = current_entry();
@@ -355,9 +390,11 @@ function show_fault(marks) {
   const { message, place } = fault_in(view.state, sentence);
   if (shown.fault !== sentence) view.dispatch(setDiagnostics(view.state, place ? [{ ...place, severity: 'error', message }] : []));
   shown.fault = sentence;
+  const earlier_version = marks.faults.length === 0 ? words('The run still uses the last working version.') :
+    words('The run still uses an earlier version, which has an error too.');
   const remedy = refusal.startsWith('run: ') ? button('own', words('This run no longer matches the code. Use the code\'s scenario.'),
     () => run(change.begun), 'link') :
-    !thrown ? words('The run still uses the last working version.') :
+    !thrown ? earlier_version :
       thrown.event < 0 ? words('The result is not meaningful until this error is fixed.') :
         button(`thrown-${thrown.event}`, words('Go to the event at {}', thrown.at), () => netsplit.command('event', thrown.event), 'link');
   fill(status, located(sentence, 'fault'), element('p', { className: 'muted' }, remedy));
@@ -376,21 +413,28 @@ function show_calls(marks) {
     button(`event-${event}`, `${at} · ${node}`, () => netsplit.command('event', event)), { ariaCurrent: String(now) })));
 }
 
+/** @param {CodeMarks} marks Takes the window's script, if that is no longer the one in the editor. */
+function follow_script(marks) {
+  const attempt = challenge?.replacements;
+  const is_other_attempt = attempt !== taken_attempt;
+  if (shown.run === marks.run && !is_other_attempt) return;
+  taken_attempt = attempt;
+  const source = Module.ccall('page_code', 'string');
+  if (challenge && (is_other_attempt || source !== running)) take_attempt(source, challenge.unfinished_code);
+  else if (!challenge && (is_attempt || source !== running)) take(source, design_of(source, marks));
+}
+
 /** @param {Mirror} state */
 function follow(state) {
   const marks = state.code;
   if (shown.open !== Boolean(marks?.shown)) designs.save_visit({ open: shown.open = !shown.open });
-  if (state.challenge && challenge && state.challenge.resets > challenge.resets) take_attempt(state.challenge.is_restored);
-  challenge = state.challenge;
+  challenge = state.attempt;
   // The address lags behind the window for a moment after another screen or design has opened.
   const entry = state.link && state.link === location.hash ? current_entry() : undefined;
   seen_entry = entry ?? seen_entry;
   if (!marks?.shown) return;
-  if (shown.run !== marks.run) {
-    const source = Module.ccall('page_code', 'string');
-    if (source !== running) take(source, design_running(source));
-  }
-  design.is_attempt = Boolean(challenge);
+  follow_script(marks);
+  show_shared_notice();
   own_entry = entry ?? own_entry;
   record_entry();
   beside_result = Boolean(marks.beside_result);
@@ -447,5 +491,7 @@ status.addEventListener('mousedown', (event) => {
 addEventListener('pointerdown', () => { is_editing = false; }, { capture: true });
 // A click on Verify must find the text that was just typed.
 addEventListener('pointerdown', () => run_timer && run_typed(), { capture: true });
+// The window must have the latest text before it saves a challenge's attempt, or opens another address.
+for (const event of ['pagehide', 'popstate']) addEventListener(event, () => run_timer && is_attempt && run_typed());
 addEventListener('pagehide', () => keep());
 netsplit.editor = { open, open_design, resume, follow, place, text };

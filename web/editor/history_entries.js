@@ -1,7 +1,7 @@
 // Records which design each entry of the browser's history shows. An address holds only the last version that ran when the
 // address was written, so Back, Forward and reload need this record to find the user's latest text.
 
-/** @typedef {{id: string, lesson_step: number}} EntryRecord */
+/** @typedef {{id: string, lesson_step: number, is_shared?: boolean}} EntryRecord */
 
 /** @returns {string | undefined} The name that web/accessibility.js has given to the current entry. */
 export const current_entry = () => history.state?.entry;

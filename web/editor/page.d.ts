@@ -36,11 +36,14 @@ interface Mirror {
   code?: CodeMarks;
   sequence?: { row: number; property: string };
   design?: { playing: boolean; shows: string };
-  challenge?: { resets: number; is_restored: boolean };
+  /** Only on the screen of a challenge. */
+  attempt?: { replacements: number; unfinished_code: string };
 }
 
 interface CodeMarks {
   shown: boolean;
+  /** The run came from a link, and its script is not the library's. */
+  is_from_link: boolean;
   run: number;
   ran: string;
   waiting: number[];
@@ -70,8 +73,10 @@ interface LineMark {
 
 /** A design in the editor. It has no text until it is saved for the first time. */
 interface Design {
-  /** The text was typed in a challenge, which offers it again, so My designs does not list it. */
+  /** Release 0.7.0 saved this text for a challenge. My designs does not list it, and the challenge takes it over. */
   is_attempt?: boolean;
+  /** The design came from a link, and the user has not made it their own. */
+  is_shared?: boolean;
   id: string;
   /** As it was last typed. */
   text?: string;
@@ -100,6 +105,8 @@ interface DesignStore {
   create(): Design;
   /** Replaces `before`. If another tab has changed that design meanwhile, the text is saved under a new id. */
   save(before: Design, text: string, running: string): Design;
+  /** Saves a shared design as the user's own. */
+  adopt(shared: Design, text: string, running: string): Design;
   /** The exported title, or "". The source need not parse. */
   title_of(source: string): string;
   /** With an id, the file gets the name under which My designs lists that design. */

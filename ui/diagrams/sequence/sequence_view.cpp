@@ -160,10 +160,17 @@ float draw_steps_heading(Workspace& workspace, const Explanation* explanation, c
 }
 
 void SequenceView::frame(Workspace& workspace, const Rect& rect, Buttons buttons) {
+  const std::shared_ptr<const Explanation> explanation = workspace.sequence.explanation;
+  frame(workspace, rect,
+        [&] { return draw_steps_heading(workspace, explanation.get(), rect, buttons); });
+}
+
+void SequenceView::frame(Workspace& workspace, const Rect& rect,
+                         const std::function<float()>& draw_heading) {
   begin_region("sequence", rect, palette().ground);
   // A copy, because a button may discard the workspace's explanation.
   const std::shared_ptr<const Explanation> explanation = workspace.sequence.explanation;
-  const float top = draw_steps_heading(workspace, explanation.get(), rect, buttons);
+  const float top = draw_heading();
   if (!explanation || sequence_row_count(*explanation) == 0) {
     draw::text_in(ImGui::GetWindowDrawList(), rect, Type::body, palette().muted,
                   explanation ? t("Nothing has happened yet.") : t("Simulating the run…"),

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 
 #include "ui/diagrams/sequence/sequence_rows.h"
 
@@ -16,6 +17,8 @@ class SequenceView {
   enum class Buttons : std::uint8_t { basic, lab, design, cards };
 
   void frame(Workspace& workspace, const Rect& rect, Buttons buttons = Buttons::basic);
+  // `draw_heading` replaces the headline, and returns where the steps can begin.
+  void frame(Workspace& workspace, const Rect& rect, const std::function<float()>& draw_heading);
 
  private:
   SequenceRows rows_;

@@ -93,6 +93,14 @@ const std::vector<SavedDesign>& CatalogueScreen::designs(const Workspace& worksp
   return designs_;
 }
 
+// Decoding the links is too slow for every frame.
+const std::vector<ShareLink>& CatalogueScreen::linked_attempts(const Workspace& workspace) {
+  const SavedSession& saved = workspace.saved;
+  if (std::exchange(decoded_attempt_count_, saved.attempts.size()) != saved.attempts.size())
+    linked_attempts_ = attempts_at_linked_challenges(saved);
+  return linked_attempts_;
+}
+
 void CatalogueScreen::draw_topic_list(Workspace& workspace, const Rect& rect) {
   begin_region("catalogue sidebar", rect, palette().ground, Region::scrolls);
   const float width = px(228);
@@ -139,10 +147,12 @@ void CatalogueScreen::draw_section(CataloguePage& page) {
       course_section(page);
       break;
     case CatalogueSection::challenges:
-      challenges_section(page);
+      challenges_section(page, linked_attempts(page.workspace));
+      saved_work_section(page);
       break;
     case CatalogueSection::designs:
       designs_section(page, designs(page.workspace), deleting_);
+      saved_work_section(page);
       break;
     case CatalogueSection::free_play:
       free_play_section(page, building_);

@@ -35,6 +35,7 @@ class CatalogueScreen : public PageScreen {
 
  private:
   void show_section(CatalogueSection section);
+  const std::vector<ShareLink>& linked_attempts(const Workspace& workspace);
   void draw_topic_list(Workspace& workspace, const Rect& rect);
   // Returns true when the user presses Enter.
   bool draw_search_field(Workspace& workspace, const Rect& rect);
@@ -50,6 +51,8 @@ class CatalogueScreen : public PageScreen {
   bool reveals_open_run_ = false;
   std::size_t topic_in_view_ = 0;
   std::optional<std::size_t> wanted_topic_;
+  std::vector<ShareLink> linked_attempts_;
+  std::size_t decoded_attempt_count_ = 0;
   std::vector<SavedDesign> designs_;
   double designs_expire_s_ = 0;
   std::string deleting_;

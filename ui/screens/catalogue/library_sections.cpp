@@ -10,6 +10,7 @@
 #include "ui/panels/playground_cards.h"
 #include "ui/screens/catalogue/catalogue_topics.h"
 #include "ui/screens/catalogue/course_progress.h"
+#include "ui/screens/catalogue/own_sections.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 
@@ -285,7 +286,7 @@ void course_section(CataloguePage& page) {
   page.grid(tiles);
 }
 
-void challenges_section(CataloguePage& page) {
+void challenges_section(CataloguePage& page, std::span<const ShareLink> linked) {
   const SavedSession& saved = page.workspace.saved;
   std::vector<CatalogueTile> problems;
   for (const Scenario& problem : interview_problems())
@@ -298,6 +299,7 @@ void challenges_section(CataloguePage& page) {
         "your answer, or proves the answer right."));
   page.grid(problems);
   page.column.skip(14);
+  linked_challenges(page, linked);
   page.heading(t("Challenges"));
   page.paragraph(std::string(t("Break it")) + ": " +
                  std::string(t("You are the network. Reach the goal in as few moves as you can; "

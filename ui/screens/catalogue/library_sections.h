@@ -23,6 +23,7 @@ void learn_section(CataloguePage& page);
 std::size_t topics_section(CataloguePage& page, std::set<std::string>& unfolded,
                            std::optional<std::size_t> wanted);
 void course_section(CataloguePage& page);
-void challenges_section(CataloguePage& page);
+// `linked` has the player's latest attempt at each challenge that is not built in.
+void challenges_section(CataloguePage& page, std::span<const ShareLink> linked);
 
 }  // namespace netsplit::ui

@@ -177,6 +177,47 @@ void designs_section(CataloguePage& page, std::span<const SavedDesign> designs,
   page.grid(template_tiles(host));
 }
 
+void linked_challenges(CataloguePage& page, std::span<const ShareLink> attempts) {
+  if (attempts.empty()) return;
+  std::vector<CatalogueTile> tiles;
+  for (const ShareLink& attempt : attempts) {
+    const auto open = [attempt](Workspace& workspace) {
+      const auto start = [&workspace, attempt] {
+        return workspace.start_challenge({attempt.scenario, attempt.cursor_us});
+      };
+      if (workspace.defers_opening(start)) return;
+      if (const Status done = start(); !done) workspace.say_toast(done.error_phrase(), Tone::bad);
+    };
+    const std::string& title = attempt.scenario.title;
+    tiles.push_back({.control = "start.linked." + std::to_string(tiles.size()),
+                     .title = title.empty() ? std::string(t("Untitled")) : title,
+                     .about = attempt.scenario.challenge->goal,
+                     .open = open,
+                     .icon = Icon::link});
+  }
+  page.heading(t("Challenges from links"));
+  page.grid(tiles);
+  page.column.skip(14);
+}
+
+void saved_work_section(CataloguePage& page) {
+  if (page.workspace.embedded) return;
+  const CatalogueTile tiles[] = {
+      {.control = "start.save_work",
+       .title = std::string(t("Save all my work")),
+       .about = std::string(t("One file with your attempts, designs and progress.")),
+       .open = command_action("save_work"),
+       .icon = Icon::save},
+      {.control = "start.restore_work",
+       .title = std::string(t("Restore my work")),
+       .about = std::string(t("Adds the work in such a file, and deletes nothing.")),
+       .open = command_action("restore_work"),
+       .icon = Icon::folder}};
+  page.column.skip(14);
+  page.heading(t("Back up or move your work"));
+  page.grid(tiles, 2);
+}
+
 void free_play_section(CataloguePage& page, const ProtocolInfo*& building) {
   if (building != nullptr) {
     const ProtocolInfo& protocol = *building;

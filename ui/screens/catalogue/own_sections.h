@@ -19,4 +19,9 @@ void designs_section(CataloguePage& page, std::span<const SavedDesign> designs,
 // `building` is the protocol of the empty network whose first node is being chosen, or null.
 void free_play_section(CataloguePage& page, const ProtocolInfo*& building);
 
+// The challenges that are not built in, each with the player's latest attempt.
+void linked_challenges(CataloguePage& page, std::span<const ShareLink> attempts);
+// The buttons that save all work as a file, and restore it.
+void saved_work_section(CataloguePage& page);
+
 }  // namespace netsplit::ui

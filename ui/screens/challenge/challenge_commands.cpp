@@ -8,7 +8,7 @@
 #include "core/library/challenge/moves.h"
 #include "core/library/challenge_map.h"
 #include "core/library/library.h"
-#include "ui/screens/challenge/challenge_drafts.h"
+#include "ui/screens/challenge/attempt_choice.h"
 #include "ui/screens/challenge/challenge_messages.h"
 #include "ui/screens/challenge/rules_and_reasons.h"
 #include "ui/text/strings.h"
@@ -54,28 +54,28 @@ void load_attempt(Workspace& workspace, ChallengePlay& play, Setup attempt, Time
   play.attempt = std::move(attempt);
   play.answers_impossible = false;
   play.reason.reset();
-  play.earns_credit = true;
   examine(workspace, play, ShownRun::attempt, play.attempt, cursor_us);
 }
 
-void restore_penalty(Workspace& workspace, ChallengePlay& play) {
-  if (workspace.saved.penalized.contains(play.reference.id)) play.has_penalty = true;
+// Call this after any change to the workspace's attempts.
+void update_credit(const Workspace& workspace, ChallengePlay& play) {
+  const Attempt& shown = workspace.attempts.shown();
+  play.earns_credit = !shown.is_shared && !shown.is_accepted;
+  if (play.earns_credit && workspace.saved.penalized.contains(play.reference.id))
+    play.has_penalty = true;
 }
 
-void keep_as_previous(Workspace& workspace, ChallengePlay& play, const ShareLink& attempt) {
-  workspace.say_toast(phrase("You can still restore your previous attempt."));
-  set_previous_attempt(workspace, play, attempt);
+void save_attempt(Workspace& workspace, ChallengePlay& play,
+                  const std::string& unfinished_code = {}) {
+  ShareLink content = attempt_content(shared_attempt(play), unfinished_code);
+  if (play.shown == ShownRun::attempt) content.cursor_us = workspace.timeline->cursor_us();
+  workspace.attempts.edit(workspace, content);
+  update_credit(workspace, play);
 }
 
-// Only the player's own changes replace the draft; opening somebody's link does not.
 void change_attempt(Workspace& workspace, ChallengePlay& play, Setup attempt, Time cursor_us) {
-  workspace.toast.stays = false;  // the warning about the draft no longer applies
-  if (std::optional<ShareLink> draft = different_draft(workspace, play, play.attempt);
-      draft && different_draft(workspace, play, attempt))
-    keep_as_previous(workspace, play, *draft);
   load_attempt(workspace, play, std::move(attempt), cursor_us);
-  save_draft(workspace, play);
-  restore_penalty(workspace, play);
+  save_attempt(workspace, play, workspace.attempts.shown().unfinished_code());
 }
 
 // The attempt, or the solution while that is shown.
@@ -174,54 +174,64 @@ Status make_move(Workspace& workspace, ChallengePlay& play, std::string_view num
   return Done{};
 }
 
-// Call this before `next` replaces the whole attempt, so that the player can restore the attempt.
-void set_attempt_aside(Workspace& workspace, ChallengePlay& play, const Setup& next) {
-  if (play.has_changes() && (play.attempt != next || !play.code_error.empty()))
-    keep_as_previous(workspace, play, current_attempt(workspace, play));
+// Puts another attempt on the stage, and forgets what was known about the last one. An attempt
+// without a cursor is taken for a solution, and is verified at once.
+// Requires: the attempt keeps the rules.
+void replace_attempt(Workspace& workspace, ChallengePlay& play, const Scenario& attempt,
+                     std::optional<Time> cursor_us) {
   play.code_error = {};
   play.counterexample.reset();
-  play.is_restored = false;
-  ++play.resets;
+  play.pane = ShownPane::network;
+  load_attempt(workspace, play, attempt.setup, cursor_us.value_or(0));
+  play.answers_impossible = attempt.challenge->answered_impossible;
+  if (play.breaks() && play.replay.finding && !cursor_us)
+    stop_at(workspace, play, play.replay.finding_us);
+  const bool is_fix = !play.breaks() && play.attempt != play.reference.setup;
+  if (play.answers_impossible || (is_fix && !cursor_us)) (void)start_searches(workspace, play);
 }
 
-void reset_attempt(Workspace& workspace, ChallengePlay& play, Time cursor_us) {
-  set_attempt_aside(workspace, play, play.reference.setup);
-  change_attempt(workspace, play, play.reference.setup, cursor_us);
+// The window must know that the editor's text has an error, also while the editor is closed.
+void take_unfinished_code(Workspace& workspace, ChallengePlay& play) {
+  const std::string text = workspace.attempts.shown().unfinished_code();
+  if (!text.empty() && workspace.host.edit_code) (void)change_attempt_code(workspace, play, text);
 }
 
-// Swaps the attempt with the previous one.
-Status restore_attempt(Workspace& workspace, ChallengePlay& play) {
-  if (!play.previous) return Error{phrase("There is nothing to undo.")};
-  const ShareLink previous = *play.previous;
-  const Setup& setup = previous.scenario.setup;
-  const challenge::Replay replay = challenge::replay(play.reference, setup);
-  if (!replay.rejection.empty()) return Error{replay.rejection};
-  set_previous_attempt(workspace, play, std::nullopt);
-  set_attempt_aside(workspace, play, setup);
-  change_attempt(workspace, play, setup, previous.cursor_us);
-  play.is_restored = true;
-  play.earns_credit = !replay.finding;  // a finished attack may be somebody else's
+void start_over(Workspace& workspace, ChallengePlay& play, Time cursor_us) {
+  const bool was_saved = play.has_changes() && !workspace.attempts.shown().key.empty();
+  replace_attempt(workspace, play, play.reference, cursor_us);
+  workspace.attempts.start_over(workspace);
+  update_credit(workspace, play);
+  if (was_saved) workspace.say_toast(phrase("Your earlier attempt stays under “My attempts”."));
+}
+
+Status resume_attempt(Workspace& workspace, ChallengePlay& play, const Result<Attempt>& chosen) {
+  if (!chosen) return chosen.failure();
+  const Attempt& attempt = chosen.value();
+  const Scenario& scenario = attempt.content.scenario;
+  const std::optional<Time> cursor_us =
+      attempt.is_accepted ? std::nullopt : std::optional(attempt.content.cursor_us);
+  if (!challenge::replay(play.reference, scenario.setup).rejection.empty()) {
+    // The attempt was made at another version of a teacher's challenge, which it contains.
+    return workspace.start_challenge({scenario, cursor_us});
+  }
+  replace_attempt(workspace, play, scenario, cursor_us);
+  workspace.attempts.resume(workspace, attempt);
+  update_credit(workspace, play);
+  take_unfinished_code(workspace, play);
   return Done{};
 }
 
-// The draft stays, as it does when a link to the solution is opened.
-Status open_accepted_solution(Workspace& workspace, ChallengePlay& play) {
-  const SolvedChallenge* solved = workspace.saved.solution_of(play.reference.id);
-  if (solved == nullptr) return refusal_in_challenge();
-  const Result<ShareLink> link = decode_share_link(solved->link);
-  if (!link) return link.failure();
-  const Setup& setup = link.value().scenario.setup;
-  const challenge::Replay replay = challenge::replay(play.reference, setup);
-  if (!replay.rejection.empty()) return Error{replay.rejection};
-  set_attempt_aside(workspace, play, setup);
-  load_attempt(workspace, play, setup, play.breaks() ? replay.finding_us : 0);
-  play.earns_credit = false;
-  return play.breaks() ? Done{} : start_searches(workspace, play);
+Status adopt_attempt(Workspace& workspace, ChallengePlay& play) {
+  if (!workspace.attempts.is_shared()) return refusal_in_challenge();
+  workspace.attempts.adopt(workspace);
+  update_credit(workspace, play);
+  return Done{};
 }
 
 Status undo_in_challenge(Workspace& workspace, ChallengePlay& play) {
-  if (play.previous && play.shown != ShownRun::solution && !play.has_changes())
-    return restore_attempt(workspace, play);
+  if (workspace.attempts.previous() != nullptr && play.shown != ShownRun::solution &&
+      !play.has_changes())
+    return resume_attempt(workspace, play, chosen_attempt(workspace, "restore", {}));
   if (play.shown != ShownRun::attempt || play.replay.moves.empty()) return Done{};
   const challenge::PlayedMove last = play.replay.moves.back();
   Setup attempt = play.attempt;
@@ -275,9 +285,7 @@ Status show_solution(Workspace& workspace, ChallengePlay& play) {
 }
 
 Result<std::string> attempt_link(const ChallengePlay& play) {
-  ShareLink link;
-  link.scenario = shared_attempt(play);
-  return encode_share_link(link);
+  return encode_share_link(attempt_content(shared_attempt(play)));
 }
 
 Status copy_attempt_link(Workspace& workspace, const ChallengePlay& play) {
@@ -326,17 +334,15 @@ void penalize_wrong_answer(Workspace& workspace, ChallengePlay& play) {
 }
 
 void record_success(Workspace& workspace, ChallengePlay& play) {
-  if (!play.earns_credit || play.is_of_solution || !is_solved(workspace, play)) return;
-  if (asks_for_reason(workspace, play)) return;
-  play.earns_credit = false;
+  if (play.is_of_solution || !is_solved(workspace, play) || asks_for_reason(workspace, play))
+    return;
+  workspace.attempts.accept(workspace);
+  if (!std::exchange(play.earns_credit, false)) return;
   const Scenario* built_in = find_scenario(play.reference.id);
   const Result<std::string> link = attempt_link(play);
   if (built_in == nullptr || !built_in->challenge || !link) return;
   workspace.saved.record({play.reference.id, play.answers_impossible ? 0 : play.score(),
                           play.par.value_or(-1), play.replay.unit, link.value()});
-  // A finished attack cannot be continued, but the player may want to improve a fix.
-  if (play.breaks() && !different_draft(workspace, play, play.attempt))
-    discard_draft(workspace, play);
   workspace.changed();
 }
 
@@ -347,8 +353,6 @@ Error refusal_in_challenge() { return Error{phrase("The challenge does not allow
 void begin_attempt(Workspace& workspace, ChallengePlay& play, const to::Challenge& opened) {
   play.reference = challenge::reference_of(opened.attempt);
   const Scenario& reference = play.reference;
-  const Setup& setup = opened.attempt.setup;
-  const std::optional<Time> cursor_us = opened.cursor_us;
   workspace.stage.is_simplified = true;
   workspace.stage.marked_properties = play.rules().properties;
   play.par = challenge::par_of(reference);
@@ -356,27 +360,17 @@ void begin_attempt(Workspace& workspace, ChallengePlay& play, const to::Challeng
     workspace.stage.drawn_links = links_used_by(
         challenge::with_solution(reference, play.rules().solution.value_or(ChallengeSolution{})));
   }
-  const Phrase rejection = challenge::replay(reference, setup).rejection;
-  load_attempt(workspace, play, rejection.empty() ? setup : reference.setup, cursor_us.value_or(0));
+  const Phrase rejection = challenge::replay(reference, opened.attempt.setup).rejection;
+  replace_attempt(workspace, play, rejection.empty() ? opened.attempt : reference,
+                  opened.cursor_us);
   play.rejection = rejection;
-  play.answers_impossible = opened.attempt.challenge->answered_impossible && rejection.empty();
-  if (play.breaks() && play.replay.finding && !cursor_us)
-    stop_at(workspace, play, play.replay.finding_us);
-  // A finished solution may be somebody else's, but the player can finish an attempt.
-  play.earns_credit = play.breaks() && !play.answers_impossible && !is_solved(workspace, play);
-  if (play.earns_credit) restore_penalty(workspace, play);
+  workspace.attempts.begin(workspace, reference);
+  workspace.attempts.open(shared_attempt(play));
+  update_credit(workspace, play);
+  take_unfinished_code(workspace, play);
   if (opened.progress) {
     play.hints_shown = opened.progress->hints_shown;
-    play.earns_credit = opened.progress->earns_credit;
     play.has_penalty = opened.progress->has_penalty;
-  }
-  if (play.answers_impossible || (!cursor_us && !play.breaks() && play.attempt != reference.setup))
-    (void)start_searches(workspace, play);
-  load_previous_attempt(workspace, play);
-  if (different_draft(workspace, play, play.attempt)) {
-    workspace.say_toast(phrase(
-        "A change here replaces your saved attempt. To continue yours, open it from Challenges."));
-    workspace.toast.stays = true;
   }
 }
 
@@ -393,21 +387,23 @@ Status act_in_challenge(Workspace& workspace, ChallengePlay& play, std::string_v
     return show_solution(workspace, play);
   if (verb == "share") return copy_attempt_link(workspace, play);
   if (verb == "impossible" && play.breaks()) {
-    reset_attempt(workspace, play, workspace.timeline->cursor_us());
+    start_over(workspace, play, workspace.timeline->cursor_us());
     play.answers_impossible = true;
+    save_attempt(workspace, play);
     return start_searches(workspace, play);
   }
   if (verb == "test" && !play.breaks()) {
     play.shows_code_error = !play.is_of_solution && !play.code_error.empty();
     if (play.shows_code_error) return workspace.host.edit_code ? write_code(workspace, "") : Done{};
-    play.earns_credit = !play.is_of_solution;
     return start_searches(workspace, play);
   }
   if (verb == "undo") return undo_in_challenge(workspace, play);
-  if (verb == "restore") return restore_attempt(workspace, play);
-  if (verb == "accepted") return open_accepted_solution(workspace, play);
+  if (verb == "adopt") return adopt_attempt(workspace, play);
+  if (verb == "attempts") return show_attempts(workspace);
+  if (chooses_attempt(verb))
+    return resume_attempt(workspace, play, chosen_attempt(workspace, verb, value));
   if (verb == "reset")
-    reset_attempt(workspace, play, 0);
+    start_over(workspace, play, 0);
   else if (verb == "attempt")
     examine(workspace, play, ShownRun::attempt, play.attempt, 0);
   else if (verb == "hint")
@@ -436,9 +432,11 @@ Status change_attempt_code(Workspace& workspace, ChallengePlay& play, const std:
   if (!play.code_error.empty()) {
     play.job.cancel();  // a grade must not stand beside a text that was not graded
     play.searched.reset();
+    save_attempt(workspace, play, source);
     return Error{play.code_error};
   }
-  change_attempt(workspace, play, std::move(attempt), 0);
+  load_attempt(workspace, play, std::move(attempt), 0);
+  save_attempt(workspace, play);
   return Done{};
 }
 
@@ -459,7 +457,9 @@ void follow_challenge(Workspace& workspace, ChallengePlay& play) {
     if (news) play.searched = std::move(news.value().result);
     if (!play.searched) workspace.say_toast(error_of(news), Tone::bad);
     penalize_wrong_answer(workspace, play);
-    if (!is_solved(workspace, play)) play.answers_impossible = false;
+    if (!is_solved(workspace, play) && std::exchange(play.answers_impossible, false) &&
+        play.earns_credit)
+      save_attempt(workspace, play);
     workspace.changed();
     show_tested_run(workspace, play);
   }

@@ -10,6 +10,7 @@
 #include "core/run/event_text.h"
 #include "core/run/input_words.h"
 #include "core/scenario/meters.h"
+#include "ui/screens/challenge/attempt_choice.h"
 #include "ui/screens/challenge/challenge_commands.h"
 #include "ui/screens/challenge/challenge_messages.h"
 #include "ui/screens/challenge/rules_and_reasons.h"
@@ -293,9 +294,9 @@ class ChallengeText {
 
   void add_earlier_work() {
     if (play_.is_of_solution) return;
-    if (play_.previous)
-      page_.options.push_back(
-          challenge_button("restore", t("Restore my previous attempt"), Icon::undo));
+    page_.is_shared = workspace_.attempts.is_shared();
+    for (ChallengeButton& one : earlier_attempt_buttons(workspace_, !play_.has_changes()))
+      page_.options.push_back(std::move(one));
     const SolvedChallenge* solved = workspace_.saved.solution_of(play_.reference.id);
     if (solved == nullptr || is_solved(workspace_, play_)) return;
     if (!page_.result && page_.is_at_start)

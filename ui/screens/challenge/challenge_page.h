@@ -51,6 +51,7 @@ struct ChallengePage {
   std::string last_event;
   bool is_at_start = false;
   bool is_solved = false;
+  bool is_shared = false;  // the attempt on the stage came from a link
   std::optional<ChallengeResult> result;
   std::vector<ChallengeButton> tools;
   std::string prompt;

@@ -12,7 +12,6 @@
 #include "core/explain/explanation.h"
 #include "core/jobs/job.h"
 #include "core/library/challenge/rules.h"
-#include "core/library/share_link.h"
 #include "ui/analysis/job_handle.h"
 
 namespace netsplit::ui {
@@ -40,14 +39,11 @@ struct ChallengePlay {
   bool answers_impossible = false;
   bool has_penalty = false;           // for a wrong answer "impossible"
   std::optional<std::size_t> reason;  // the player's latest answer to "Why is it impossible?"
-  bool earns_credit = false;          // the attempt is the player's own work
+  bool earns_credit = false;          // the attempt is the player's own, and not yet accepted
   Phrase rejection;                   // of the link or file that was opened
   std::size_t hints_shown = 0;
   Phrase code_error;  // why the editor's text is not the attempt's script
   bool shows_code_error = false;
-  std::int64_t resets = 0;            // the editor discards its text when this changes
-  bool is_restored = false;           // the latest reset has brought back `previous`
-  std::optional<ShareLink> previous;  // the attempt that Start over or another attempt has replaced
 
   Shown shown = Shown::attempt;
   bool is_of_solution = false;  // `replay` and the searches are about the challenge's solution

@@ -270,8 +270,8 @@ void ChallengeScreen::draw_text(Workspace& workspace, const ChallengePage& page,
   const bool lists_steps = at.pane.h == 0 && play_.counterexample;
   draw_challenge_text(workspace, page, column, at.compact, lists_steps);
   // A new result is at the top, and a new hint is at the bottom.
-  const std::string subject =
-      page.goal + (page.result ? page.result->heading + page.result->text : "");
+  const std::string subject = std::to_string(workspace.attempts.replacements()) + page.goal +
+                              (page.result ? page.result->heading + page.result->text : "");
   if (std::exchange(scrolled_for_, subject) != subject) ImGui::SetScrollY(0);
   if (std::exchange(hints_shown_, page.hints.size()) < page.hints.size())
     ImGui::SetScrollY(std::max(0.f, column.y() - top - rect.h));
@@ -328,8 +328,7 @@ void ChallengeScreen::leave(Workspace& workspace) {
   workspace.left_challenge =
       to::Challenge{.attempt = shared_attempt(play_),
                     .cursor_us = shows_attempt ? workspace.timeline->cursor_us() : 0,
-                    .progress = to::Challenge::Progress{play_.hints_shown, play_.earns_credit,
-                                                        play_.has_penalty}};
+                    .progress = to::Challenge::Progress{play_.hints_shown, play_.has_penalty}};
 }
 
 void ChallengeScreen::advance(Workspace& workspace, double dt_s) {
@@ -364,7 +363,7 @@ void ChallengeScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   out.key("solved").flag(is_solved(workspace, play_));
   out.key("searching").flag(play_.job.is_running());
   out.key("playing").flag(play_.keeps_playing);
-  out.key("resets").number(play_.resets).key("is_restored").flag(play_.is_restored);
+  out.key("is_shared").flag(workspace.attempts.is_shared());
   out.key("result").text(result.heading).key("why").text(result.text).key("notes").open('[');
   for (const std::string& note : {page.earlier_success, result.details, page.prompt}) {
     if (!note.empty()) out.text(note);
@@ -387,6 +386,11 @@ void ChallengeScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
     add(parameter.values, parameter.label + ": ");
   add(page.options, "");
   out.close(']').close('}');
+  // The editor takes the attempt's text whenever the number of replacements changes.
+  const Attempts& attempts = workspace.attempts;
+  out.key("attempt").open('{').key("replacements").number(attempts.replacements());
+  out.key("unfinished_code").text(play_.is_of_solution ? "" : attempts.shown().unfinished_code());
+  out.close('}');
 }
 
 std::string ChallengeScreen::short_address(const Workspace& workspace) const {
@@ -412,17 +416,14 @@ ShareLink ChallengeScreen::link(const Workspace& workspace) const {
   return link;
 }
 
-// A fix that the sender has tested is tested again, and earns the receiver no credit.
+// A fix that the sender has tested is tested again.
 bool ChallengeScreen::restore(Workspace& workspace, LinkView& view) {
   const auto act = [&](const std::string& action) {
     (void)act_in_challenge(workspace, play_, action);
   };
   if (workspace.pending_seek) return false;
   if (take_text(view, "solution")) act("solution");
-  if (take_text(view, "tested") && !play_.breaks()) {
-    act("test");
-    play_.earns_credit = false;
-  }
+  if (take_text(view, "tested") && !play_.breaks()) act("test");
   if (play_.job.is_running() || workspace.pending_seek) return false;
   if (const auto pane = take_text(view, "pane")) act("show=" + *pane);
   if (const auto time_us = take_text(view, "at")) act("seek=" + *time_us + "us");

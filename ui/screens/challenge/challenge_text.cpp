@@ -4,6 +4,7 @@
 
 #include <cmath>
 
+#include "ui/screens/challenge/attempt_choice.h"
 #include "ui/screens/lesson/lesson_frame.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -29,6 +30,10 @@ class ChallengeColumn {
     const bool summary_follows =
         page.result || lists_steps || (compact_ && !page.tools.empty() && !page.is_at_start);
     const ImU32 summary_ink = mix(palette().muted, palette().text, 0.7f);
+    if (page.is_shared) {
+      draw_shared_notice(workspace_, column_, {.side = px(44), .gap = px(6)});
+      gap();
+    }
     if (!goal_follows) goal(page.goal);
     if (!summary_follows) text(page.summary, summary_ink);
     if (!goal_follows) gap();

@@ -9,6 +9,7 @@
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/commands.h"
+#include "ui/workspace/work_file.h"
 
 namespace netsplit::ui {
 namespace {
@@ -58,6 +59,8 @@ Status open_any_file(Workspace& workspace, std::string_view bytes, std::string_v
       return workspace.open_file(text.value(), name);
     case FileKind::link:
       return workspace.open_link(text.value());
+    case FileKind::saved_work:
+      return restore_work_file(workspace, text.value(), name);
     case FileKind::trace:
       return Error{
           phrase("{} is a trace: it records a run's events and cannot be run. Open the scenario or "

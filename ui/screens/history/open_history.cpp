@@ -6,6 +6,7 @@
 
 #include "core/history/history_reader.h"
 #include "core/scenario/script_file.h"
+#include "ui/workspace/work_file.h"
 
 namespace netsplit::ui {
 namespace {
@@ -55,6 +56,7 @@ FileKind kind_of_file(std::string_view text) {
   // Whatever else is Jepsen's, the reader of histories has a sentence for.
   if (from.starts_with("JEPSEN") || from.starts_with("{:")) return FileKind::history;
   if (from.substr(0, looked_at_bytes).contains('\0')) return FileKind::unknown;
+  if (is_work_file(from)) return FileKind::saved_work;
   if (from.starts_with("{\"netsplit_sweep\"")) return FileKind::sweep;
   if (from.starts_with("{\"event\":") && from.substr(0, 80).contains("\"step\":"))
     return FileKind::trace;

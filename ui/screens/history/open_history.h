@@ -19,7 +19,16 @@
 namespace netsplit::ui {
 
 // What a file is, by its first words.
-enum class FileKind : std::uint8_t { scenario, link, trace, script, sweep, history, unknown };
+enum class FileKind : std::uint8_t {
+  scenario,
+  link,
+  trace,
+  script,
+  sweep,
+  history,
+  saved_work,
+  unknown
+};
 FileKind kind_of_file(std::string_view text);
 
 struct OpenHistory {

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "ui/screens/challenge/attempt_choice.h"
 #include "ui/screens/lesson/lesson_frame.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/workspace.h"
@@ -18,6 +19,10 @@ class AnswerColumn {
       : workspace_(workspace), state_(state), column_(column) {}
 
   void draw() {
+    if (workspace_.attempts.is_shared()) {
+      draw_shared_notice(workspace_, column_, flow_);
+      column_.skip(10);
+    }
     {
       const Zoom zoom(1.15f);
       column_.paragraph(Type::title, palette().text, said(state_.reference.challenge->goal));
@@ -239,8 +244,8 @@ class AnswerColumn {
       buttons.push_back(challenge_button("solution", t("Show the solution")));
     if (state_.answer != Answer{})
       buttons.push_back(challenge_button("reset", t("Start over"), Icon::restart));
-    if (state_.previous && state_.previous != state_.answer)
-      buttons.push_back(challenge_button("restore", t("Restore my previous attempt"), Icon::undo));
+    for (ChallengeButton& one : earlier_attempt_buttons(workspace_, state_.steps.empty()))
+      buttons.push_back(std::move(one));
     draw::line(ImGui::GetWindowDrawList(), {column_.x(), column_.y()},
                {column_.x() + column_.width(), column_.y()}, palette().line, px(1));
     column_.skip(10);

@@ -6,8 +6,8 @@
 
 #include "core/library/challenge/rules.h"
 #include "core/library/library.h"
+#include "ui/screens/challenge/attempt_choice.h"
 #include "ui/screens/challenge/challenge_commands.h"
-#include "ui/workspace/challenge_progress.h"
 #include "ui/workspace/explained_run.h"
 #include "ui/workspace/workspace.h"
 
@@ -20,11 +20,6 @@ Answer answer_of(std::size_t round, const std::vector<challenge::PlacedStep>& st
   Answer answer{round, {}};
   for (const challenge::PlacedStep& one : steps) answer.steps[one.lane->id].push_back(one.entry());
   return answer;
-}
-
-std::optional<Answer> answer_in(const std::optional<ShareLink>& link) {
-  if (!link) return std::nullopt;
-  return link->scenario.challenge->interview.answer;
 }
 
 }  // namespace
@@ -40,9 +35,9 @@ void InterviewPlay::begin(Workspace& workspace, const Scenario& attempt) {
     load_answer(workspace, answer);
   }
   if (!steps) workspace.say_toast(steps.error_phrase(), Tone::bad);
-  const std::optional<ShareLink> draft = find_draft(workspace, state_.reference.id);
-  if (answer_in(draft) == answer && draft->view.contains("passed")) (void)test(workspace, false);
-  state_.previous = answer_in(find_draft(workspace, state_.reference.id + previous_draft_suffix));
+  workspace.attempts.begin(workspace, state_.reference);
+  workspace.attempts.open(this->attempt());
+  if (workspace.attempts.shown().is_accepted) (void)test(workspace);
 }
 
 // Requires: the problem offers the answer's steps.
@@ -97,6 +92,13 @@ void InterviewPlay::show_run(Workspace& workspace, const Setup& setup,
   sequence.is_open = true;
   sequence.property = property;
   sequence.run = workspace.run_key();
+  explain_shown_run(workspace);
+}
+
+void InterviewPlay::explain_shown_run(Workspace& workspace) {
+  SequenceState& sequence = workspace.sequence;
+  const std::string& property = sequence.property;
+  workspace.seek_time(0);  // a run without a violation would be explained only up to the cursor
   const PropertyState* violated = nullptr;
   for (const PropertyState& state : workspace.timeline->head().properties()) {
     if (state.name == property && state.standing == PropertyStatus::violated) violated = &state;
@@ -115,41 +117,67 @@ void InterviewPlay::show_run(Workspace& workspace, const Setup& setup,
   workspace.changed();
 }
 
-// The saved answer differs from `replaced` after a link was opened, or another tab has changed it.
-void InterviewPlay::save_answer(Workspace& workspace, const Answer& replaced) {
-  const std::string& id = state_.reference.id;
-  const std::optional<ShareLink> draft = find_draft(workspace, id);
-  if (draft && answer_in(draft) != replaced && answer_in(draft) != state_.answer) {
-    state_.previous = answer_in(draft);
-    replace_draft(workspace, id, previous_draft_suffix, draft);
-    workspace.say_toast(phrase("You can still restore your previous attempt."));
-  }
-  std::optional<ShareLink> link;
-  if (state_.answer != Answer{}) link.emplace().scenario = attempt();
-  if (link && state_.phase == InterviewPhase::passed) link->view["passed"] = "";
-  replace_draft(workspace, id, "", link);
+void InterviewPlay::save_answer(Workspace& workspace) const {
+  workspace.attempts.edit(workspace, attempt_content(attempt()));
 }
 
 Status InterviewPlay::change_answer(Workspace& workspace, const Answer& answer) {
   if (const auto steps = challenge::placed_steps(state_.problem(), answer); !steps)
     return steps.failure();
   if (answer == state_.answer) return Done{};
-  state_.undo.push_back(state_.answer);
+  state_.undo.push_back({state_.answer});
   load_answer(workspace, answer);
-  save_answer(workspace, state_.undo.back());
+  save_answer(workspace);
   return Done{};
 }
 
-// The whole answer is replaced, so it is kept for a later visit.
+// Begins a new attempt with this answer.
 Status InterviewPlay::replace_answer(Workspace& workspace, const Answer& answer) {
-  const bool is_shown_solution = state_.previous && state_.answer.steps == state_.round().solution;
-  if (!state_.steps.empty() && answer != state_.answer && !is_shown_solution) {
-    ShareLink kept;
-    kept.scenario = attempt();
-    state_.previous = state_.answer;
-    replace_draft(workspace, state_.reference.id, previous_draft_suffix, kept);
+  if (const auto steps = challenge::placed_steps(state_.problem(), answer); !steps)
+    return steps.failure();
+  if (answer == state_.answer) return Done{};
+  if (!state_.steps.empty() && !workspace.attempts.shown().key.empty())
+    workspace.say_toast(phrase("Your earlier attempt stays under “My attempts”."));
+  state_.undo.push_back({state_.answer, true});
+  load_answer(workspace, answer);
+  workspace.attempts.start_over(workspace);
+  save_answer(workspace);
+  return Done{};
+}
+
+Status InterviewPlay::resume_answer(Workspace& workspace, const Result<Attempt>& chosen) {
+  if (!chosen) return chosen.failure();
+  const Scenario& scenario = chosen.value().content.scenario;
+  const Answer& answer = scenario.challenge->interview.answer;
+  // The attempt was made at another version of a teacher's problem, which it contains.
+  if (!challenge::placed_steps(state_.problem(), answer))
+    return workspace.start_challenge({scenario, 0});
+  state_.undo.push_back({state_.answer, true});
+  finding_.reset();  // it was found in another answer
+  load_answer(workspace, answer);
+  workspace.attempts.resume(workspace, chosen.value());
+  return chosen.value().is_accepted ? test(workspace) : Done{};
+}
+
+Status InterviewPlay::undo(Workspace& workspace) {
+  if (state_.undo.empty()) return Error{phrase("There is nothing to undo.")};
+  const InterviewState::UndoStep step = std::move(state_.undo.back());
+  state_.undo.pop_back();
+  load_answer(workspace, step.answer);
+  if (step.was_replaced) {
+    workspace.attempts.open(attempt());
+    workspace.attempts.resume(workspace, workspace.attempts.shown());
+  } else {
+    save_answer(workspace);
   }
-  return change_answer(workspace, answer);
+  return Done{};
+}
+
+Status InterviewPlay::adopt(Workspace& workspace) {
+  if (!workspace.attempts.is_shared()) return refusal_in_challenge();
+  workspace.attempts.adopt(workspace);
+  if (state_.phase == InterviewPhase::passed) record_pass(workspace);
+  return Done{};
 }
 
 // The new step follows the selected one, or else ends its lane. A step that would close an empty
@@ -207,15 +235,13 @@ Status InterviewPlay::edit_step(Workspace& workspace, std::string_view verb,
   return changed;
 }
 
-Status InterviewPlay::test(Workspace& workspace, bool earns_credit) {
+Status InterviewPlay::test(Workspace& workspace) {
   if (state_.phase == InterviewPhase::senseless) return Error{state_.order_problem.why};
   if (state_.phase == InterviewPhase::replaying) show_run(workspace, design_.setup, "");
   JobRequest request;
   request.kind = JobKind::challenge;
   request.scenario = attempt();
   job_ = workspace.start_job(request);
-  earns_credit_ =
-      earns_credit || answer_in(find_draft(workspace, state_.reference.id)) == state_.answer;
   state_.phase = InterviewPhase::searching;
   state_.percent_graded = state_.selected = 0;
   return Done{};
@@ -225,7 +251,7 @@ Status InterviewPlay::act(Workspace& workspace, std::string_view verb, std::stri
   if (verb == "add") return add_step(workspace, value);
   if (verb == "select" || verb == "remove" || verb == "choose" || verb == "up" || verb == "down")
     return edit_step(workspace, verb, value);
-  if (verb == "test") return test(workspace, true);
+  if (verb == "test") return test(workspace);
   state_.selected = 0;
   const Answer& answer = state_.answer;
   if (verb == "next" && state_.phase == InterviewPhase::passed && !state_.is_last_round())
@@ -233,15 +259,12 @@ Status InterviewPlay::act(Workspace& workspace, std::string_view verb, std::stri
   if (verb == "reset") return replace_answer(workspace, {});
   if (verb == "solution" && !state_.round().solution.empty())
     return replace_answer(workspace, {answer.round, state_.round().solution});
-  if (verb == "restore" && state_.previous)
-    return replace_answer(workspace, Answer(*state_.previous));
-  if (verb == "undo") {
-    if (state_.undo.empty()) return Error{phrase("There is nothing to undo.")};
-    const Answer undone = answer;
-    load_answer(workspace, state_.undo.back());
-    state_.undo.pop_back();
-    save_answer(workspace, undone);
-  } else if (verb == "hint") {
+  if (verb == "attempts") return show_attempts(workspace);
+  if (chooses_attempt(verb))
+    return resume_answer(workspace, chosen_attempt(workspace, verb, value));
+  if (verb == "adopt") return adopt(workspace);
+  if (verb == "undo") return undo(workspace);
+  if (verb == "hint") {
     state_.hints_shown = std::min(state_.hints_shown + 1, state_.round().hints.size());
   } else if (verb == "cancel") {
     load_answer(workspace, Answer(answer));
@@ -270,12 +293,13 @@ void InterviewPlay::take_grade(Workspace& workspace, JobResult result) {
   state_.grade = std::move(result);
   finding_.reset();
   show_run(workspace, design_.setup, "");
-  if (!passes || !earns_credit_) return;
-  save_answer(workspace, state_.answer);
-  if (!state_.is_last_round()) return;
-  ShareLink solution;
-  solution.scenario = attempt();
-  const Result<std::string> link = encode_share_link(solution);
+  if (passes) record_pass(workspace);
+}
+
+void InterviewPlay::record_pass(Workspace& workspace) const {
+  workspace.attempts.accept(workspace);
+  if (workspace.attempts.is_shared() || !state_.is_last_round()) return;
+  const Result<std::string> link = encode_share_link(attempt_content(attempt()));
   if (!link || find_listed(state_.reference.id) == nullptr) return;
   workspace.saved.record({state_.reference.id, std::ssize(state_.steps),
                           static_cast<std::int64_t>(challenge::step_count(state_.round().solution)),

@@ -15,6 +15,7 @@
 
 namespace netsplit::ui {
 
+struct Attempt;
 struct Workspace;
 
 struct InterviewState {
@@ -44,8 +45,11 @@ struct InterviewState {
   Phrase outcome;   // of that run
   Phrase why_inapplicable;
   std::uint64_t percent_graded = 0;
-  std::vector<Answer> undo;
-  std::optional<Answer> previous;  // the saved answer that another has replaced
+  struct UndoStep {
+    Answer answer;
+    bool was_replaced = false;  // by another attempt, and not by an edit
+  };
+  std::vector<UndoStep> undo;
 
   const Interview& problem() const { return reference.challenge->interview; }
   const InterviewRound& round() const { return problem().rounds[answer.round - 1]; }
@@ -63,20 +67,25 @@ class InterviewPlay {
 
   // Requires: the problem is valid.
   void begin(Workspace& workspace, const Scenario& attempt);
-  // The candidate's saved answer earns credit in any case, unlike somebody else's.
-  Status test(Workspace& workspace, bool earns_credit);
+  Status test(Workspace& workspace);
   // An argument of the command `challenge`; docs/window-commands.md lists them.
   Status act(Workspace& workspace, std::string_view verb, std::string_view value);
   // Takes the result of a search or a replay. Call this once in each frame.
   void follow(Workspace& workspace);
+  // Derives the steps of the run on the stage again, as after a change of their detail.
+  void explain_shown_run(Workspace& workspace);
 
  private:
   Status add_step(Workspace& workspace, std::string_view lane_and_step);
   Status edit_step(Workspace& workspace, std::string_view verb, std::string_view value);
   Status change_answer(Workspace& workspace, const Answer& answer);
   Status replace_answer(Workspace& workspace, const Answer& answer);
+  Status resume_answer(Workspace& workspace, const Result<Attempt>& chosen);
+  Status undo(Workspace& workspace);
+  Status adopt(Workspace& workspace);
   void load_answer(Workspace& workspace, const Answer& answer);
-  void save_answer(Workspace& workspace, const Answer& replaced);
+  void save_answer(Workspace& workspace) const;
+  void record_pass(Workspace& workspace) const;
   void show_run(Workspace& workspace, const Setup& setup, const std::string& property);
   void take_grade(Workspace& workspace, JobResult result);
   void take_replay(Workspace& workspace, const JobFinding& replayed);
@@ -85,7 +94,6 @@ class InterviewPlay {
   Scenario design_;  // of the latest answer whose order made sense
   std::optional<JobCounterexample> finding_;
   std::string found_property_;
-  bool earns_credit_ = false;
   JobHandle job_;
 };
 

@@ -8,6 +8,7 @@
 
 #include "core/library/library.h"
 #include "ui/panels/top_bar.h"
+#include "ui/screens/challenge/attempt_choice.h"
 #include "ui/screens/interview/answer_column.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/command_actions.h"
@@ -61,7 +62,8 @@ InterviewHeading interview_heading(const InterviewState& state) {
             state.why_inapplicable};
   }
   if (state.steps.empty()) return {lead, phrase("Add steps to build your answer.")};
-  if (!state.undo.empty() && state.undo.back().round < state.answer.round)
+  if (!state.undo.empty() && !state.undo.back().was_replaced &&
+      state.undo.back().answer.round < state.answer.round)
     return {lead, phrase("The interviewer adds a requirement. Does your answer still hold?")};
   return {lead, phrase("When your answer is ready, try to break it.")};
 }
@@ -102,7 +104,7 @@ InterviewScreen::InterviewScreen(to::Challenge opened)
 
 void InterviewScreen::enter(Workspace& workspace) {
   play_.begin(workspace, opened_.attempt);
-  if (!opened_.cursor_us && !play_.state().steps.empty()) (void)play_.test(workspace, false);
+  if (!opened_.cursor_us && !play_.state().steps.empty()) (void)play_.test(workspace);
 }
 
 void InterviewScreen::leave(Workspace& workspace) {
@@ -136,18 +138,26 @@ std::optional<Status> InterviewScreen::command(Workspace& workspace, std::string
                                                std::string_view argument) {
   if (name == "challenge" && argument != "export") {
     std::tie(name, argument) = actions::parts_of(argument, '=');
-    if (name == "next" || name == "reset" || name == "hint") shows_result_tab_ = false;
+    if (name == "next" || name == "reset" || name == "hint" || chooses_attempt(name))
+      shows_result_tab_ = false;
     if (name != "share" && name != "show") return play_.act(workspace, name, argument);
   }
   if (name == "undo") return play_.act(workspace, name, argument);
   if (name == "sequence_step") return actions::go_to_sequence_step(workspace, argument);
-  if (name == "share") {
+  if (name == "copy_for_issue") return actions::copy_for_issue(workspace, argument);
+  if (name == "every_message") {
+    (void)actions::show_every_message(workspace, argument);
+    play_.explain_shown_run(workspace);
+  } else if (name == "share") {
     const Result<std::string> address = encode_share_link(link(workspace));
     if (!address) return address.failure();
     workspace.copy_link(address.value());
   } else if (name == "show") {
     shows_result_tab_ = argument != "answer";
     if (argument == "sequence" || argument == "cards") prefers_diagram_ = argument == "sequence";
+    // The cards show only the steps that matter.
+    if (argument == "cards" && workspace.sequence.shows_every_message)
+      workspace.command("every_message:off");
     if (prefers_diagram_ || !shows_result_tab_) storyline_.stop();
   } else if (name == "step" || name == "step_back") {
     storyline_.stop();
@@ -169,8 +179,9 @@ void InterviewScreen::draw_answer(Workspace& workspace, const Rect& rect) {
   const Zoom zoom(rect.w >= px(520) ? 1.25f : 1.1f);
   Column column(rect.x + px(15), top + px(12), rect.w - px(34));
   draw_answer_column(workspace, state, column);
-  // A new round begins at the top, and a new hint is at the bottom.
-  if (std::exchange(round_, state.answer.round) != state.answer.round) ImGui::SetScrollY(0);
+  // A new round or attempt begins at the top, and a new hint is at the bottom.
+  const std::pair subject(state.answer.round, workspace.attempts.replacements());
+  if (std::exchange(scrolled_for_, subject) != subject) ImGui::SetScrollY(0);
   if (std::exchange(hints_shown_, state.hints_shown) < state.hints_shown)
     ImGui::SetScrollY(std::max(0.f, column.y() - top - rect.h));
   end_scrolling_region(column.y() + px(8));
@@ -215,6 +226,11 @@ void InterviewScreen::draw_pass(Workspace& workspace, const Rect& rect) {
   const float margin = px(is_narrow ? 14 : 32);
   Column column(rect.x + margin, rect.y - ImGui::GetScrollY() + margin * 0.7f,
                 std::min(rect.w - 2 * margin, px(640)));
+  // A phone shows the notice in the other tab, which a link to a solution does not open.
+  if (workspace.attempts.is_shared() && workspace.places.form == Form::narrow) {
+    draw_shared_notice(workspace, column, interview_flow(workspace));
+    column.skip(10);
+  }
   column.paragraph(Type::strong, heading.ink, translated(heading.lead));
   {
     const Zoom larger(1.3f);
@@ -255,13 +271,16 @@ void InterviewScreen::draw_pass(Workspace& workspace, const Rect& rect) {
 void InterviewScreen::draw_result(Workspace& workspace, const Rect& rect) {
   const InterviewState::Phase phase = play_.state().phase;
   if (phase == InterviewState::Phase::passed) return draw_pass(workspace, rect);
-  const bool has_run = phase != InterviewState::Phase::senseless;
-  if (has_run && storyline_.has_cards() && !prefers_diagram_)
-    return storyline_.draw(workspace, rect, [&] { return draw_heading(workspace, rect); });
-  begin_region("interview heading", rect, palette().ground);
-  const float top = draw_heading(workspace, rect);
-  end_region();
-  if (has_run) diagram_.frame(workspace, Rect::between({rect.x, top}, rect.max()));
+  const auto heading = [&] { return draw_heading(workspace, rect); };
+  if (phase == InterviewState::Phase::senseless) {
+    begin_region("interview heading", rect, palette().ground);
+    heading();
+    end_region();
+  } else if (storyline_.has_cards() && !prefers_diagram_) {
+    storyline_.draw(workspace, rect, heading);
+  } else {
+    diagram_.frame(workspace, rect, heading);
+  }
 }
 
 // The second tab's label tells the outcome of a replay, which the first tab would hide.
@@ -270,7 +289,9 @@ void InterviewScreen::draw_tabs(Workspace& workspace, const Rect& rect) {
   begin_region("interview tabs", rect, palette().panel);
   const bool survives = state.phase == InterviewState::Phase::survives;
   const bool passes = survives || state.phase == InterviewState::Phase::passed;
-  const ButtonLook looks[] = {{.label = t("Your answer"), .plain = true, .on = !shows_result_tab_},
+  const std::string_view answer_label =
+      workspace.attempts.is_shared() ? t("Shared answer") : t("Your answer");
+  const ButtonLook looks[] = {{.label = answer_label, .plain = true, .on = !shows_result_tab_},
                               {.icon = state.shows_counterexample() ? Icon::cross
                                        : passes                     ? Icon::check
                                                                     : Icon::none,
@@ -337,7 +358,7 @@ void InterviewScreen::draw(Workspace& workspace, const Rect& window) {
 }
 
 // The text view takes the task, the steps and the buttons from the outline of the controls.
-void InterviewScreen::write_mirror(JsonBuilder& out, Workspace& /*workspace*/) {
+void InterviewScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
   const InterviewState& state = play_.state();
   const InterviewHeading heading = interview_heading(state);
   out.key("challenge").open('{');
@@ -345,6 +366,7 @@ void InterviewScreen::write_mirror(JsonBuilder& out, Workspace& /*workspace*/) {
   out.key("phase").text(enumerator_name_of(state.phase));
   out.key("round").number(static_cast<std::int64_t>(state.answer.round));
   out.key("solved").flag(state.phase == InterviewState::Phase::passed && state.is_last_round());
+  out.key("is_shared").flag(workspace.attempts.is_shared());
   out.key("searching").flag(play_.is_working()).key("playing").flag(storyline_.is_playing_all());
   out.key("result")
       .text(translated(heading.lead + ": " + heading.title))
@@ -369,11 +391,13 @@ ShareLink InterviewScreen::link(const Workspace& /*workspace*/) const {
   link.cursor_step = 0;  // a link without a cursor is tested at once
   const InterviewState::Phase phase = play_.state().phase;
   if (phase == searching || phase == broken || phase == passed) link.view["tested"] = "";
+  if (prefers_diagram_) link.view["steps"] = "sequence";
   return link;
 }
 
 bool InterviewScreen::restore(Workspace& workspace, LinkView& view) {
-  if (take_text(view, "tested")) (void)play_.test(workspace, false);
+  if (take_text(view, "steps") == "sequence") prefers_diagram_ = shows_result_tab_ = true;
+  if (take_text(view, "tested")) (void)play_.test(workspace);
   return !play_.is_working();
 }
 

@@ -3,10 +3,12 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "ui/diagrams/sequence/sequence_view.h"
 #include "ui/panels/explained_storyline.h"
@@ -54,7 +56,7 @@ class InterviewScreen : public Screen {
 
   // What the screen last reacted to, by playing or by scrolling.
   InterviewState::Phase phase_{};
-  std::size_t round_ = 0;
+  std::pair<std::size_t, std::int64_t> scrolled_for_;  // the round and the attempt
   std::size_t hints_shown_ = 0;
 };
 

@@ -1,0 +1,55 @@
+// Hands the saved session to the host, and decides which run the next visit continues.
+#include <string>
+
+#include "core/library/library.h"
+#include "ui/workspace/work_file.h"
+#include "ui/workspace/workspace.h"
+
+namespace netsplit::ui {
+
+void Workspace::note_linked_run(const Scenario& linked) {
+  const Result<ShareLink> last = decode_share_link(saved.work);
+  linked_run_ = {document, screen->link(*this).scenario, last && last.value().scenario == linked};
+}
+
+bool Workspace::has_code_from_link() const {
+  if (!linked_run_ || linked_run_->document != document) return false;
+  const Scenario* listed = find_scenario(linked_run_->scenario.id);
+  return listed == nullptr || listed->setup.code != linked_run_->scenario.setup.code;
+}
+
+bool Workspace::shows_unchanged_link() const {
+  if (is_page(screen->kind()) || !linked_run_ || linked_run_->document != document) return false;
+  if (linked_run_->is_last_work) return false;
+  if (screen->kind() == ScreenKind::challenge) return attempts.is_shared();
+  if (arrival) return true;
+  Scenario shown = screen->link(*this).scenario;
+  if (is_live()) shown.setup.until_us = linked_run_->scenario.setup.until_us;  // it grows by itself
+  return shown == linked_run_->scenario;
+}
+
+void Workspace::merge_progress_of_other_tabs() {
+  if (const auto other = read_saved_session(host.kept_now ? host.kept_now() : ""))
+    saved.merge_progress(other.value());
+}
+
+void Workspace::keep() {
+  if (!host.keep || embedded) return;
+  note_finished_lesson();
+  const Result<SavedSession> stored = read_saved_session(host.kept_now ? host.kept_now() : "");
+  if (stored) saved.merge_progress(stored.value());
+  const std::string last_work = stored ? stored.value().work : saved.work;
+  // Looking at somebody's link must not replace a run that the user has made.
+  if (holds_own_run(last_work) && shows_unchanged_link()) {
+    saved.work = last_work;
+  } else if (!is_page(screen->kind())) {
+    saved.work = address();
+    // A run that no link holds is saved as the file that opens it.
+    const ParsedAddress parsed = parse_address(saved.work).value();
+    if (parsed.screen && parsed.rest.empty())
+      saved.work = write_scenario(screen->link(*this).scenario);
+  }
+  host.keep(write_saved_session(saved));
+}
+
+}  // namespace netsplit::ui
