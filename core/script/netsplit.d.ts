@@ -702,7 +702,7 @@ declare module "netsplit/parts" {
   /** An external API with idempotency keys and webhooks, after Stripe. */
   export const Api: Configurable<ApiOptions>;
   /** An `Api` that charges and refunds orders. */
-  export const Payments: Configurable<ApiOptions>;
+  export const Payments: Configurable<ApiOptions & { /** Whether each charge gets a unique `chargeId`. */ chargeIds?: boolean }>;
   /** An `Api` that sends emails. */
   export const Email: Configurable<ApiOptions & { /** Whether the provider honours idempotency keys. */ idempotencyKeys?: boolean }>;
 

@@ -163,3 +163,11 @@ test('a null idempotency key is no key', () => {
     for (const order of [1, 1, 2]) await api.charge(order, 5, { idempotencyKey: null });
   }).state, [1, 1, 2]);
 });
+
+test('with chargeIds, each charge has its own id, which a repeated key returns again', () => {
+  const result = run({ chargeIds: true }, async ({ api }) => {
+    for (const idempotencyKey of ['a', 'a', 'b']) log((await api.charge(1, 50, { idempotencyKey })).chargeId);
+    log(await api.refund(1, 50));
+  });
+  assert.deepEqual(result.log, ['ch_1', 'ch_1', 'ch_2', { action: 'refund', id: 1, amount: 50 }]);
+});

@@ -120,11 +120,12 @@ export class Api extends Part {
   /** @type {On<{ key: string }>} */
   expiry(ctx, { key }) { this.disk._keys.delete(key); }
 
-  /** @type {(ctx: Context, key: Key | undefined, effect: any) => Promise<any>} */
-  perform(ctx, key, effect) {
-    return this.once(ctx, key, effect, () => {
-      this.validate(effect);
+  /** @type {(ctx: Context, key: Key | undefined, request: any) => Promise<any>} */
+  perform(ctx, key, request) {
+    return this.once(ctx, key, request, () => {
+      this.validate(request);
       if (this.options.declines && ctx.chance(irregular)) throw new Failure("declined");
+      const effect = this.effectOf(request);
       this.effects.push(effect);
       this.announce(ctx, effect.action, effect.id, effect);
       return effect;
@@ -133,6 +134,9 @@ export class Api extends Part {
 
   /** @type {(effect: any) => void} A subclass throws a Failure to refuse the effect. */
   validate() {}
+
+  /** @type {(request: any) => any} A subclass adds the fields that the provider assigns. */
+  effectOf(request) { return request; }
 
   // The first response to a key is saved and repeated, whatever it was.
   /**
@@ -260,6 +264,8 @@ export class Api extends Part {
 }
 
 export class Payments extends Api {
+  static options = { ...Api.options, chargeIds: false };
+
   /** @type {(link: Link) => PaymentsHandle} */
   static connect(link) {
     /** @type {(message: string) => PaymentsHandle["charge"]} */
@@ -297,6 +303,12 @@ export class Payments extends Api {
   /** @type {(effect: any) => void} */
   validate({ action, id, amount }) {
     if (action === "refund" && amount > this.net(id)) throw new Failure("nothing to refund");
+  }
+
+  /** @type {(request: any) => any} */
+  effectOf(request) {
+    if (!this.options.chargeIds || request.action !== "charge") return request;
+    return { ...request, chargeId: `ch_${this.charged.length + 1}` };
   }
 }
 
