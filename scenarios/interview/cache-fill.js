@@ -22,12 +22,21 @@ export class Reader {
 
 export const scenario = design({
   ada: Client.with({ attempts: 1, call: ({ writer }) => writer.Save({}) }),
-  ben: Client.with({ calls: 3, every: "2s", attempts: 1, call: ({ reader }, request) => reader.Read({ request }) }),
+  ben: Client.with({
+    calls: 3,
+    every: "2s",
+    attempts: 1,
+    async call({ reader }, request, ctx) {
+      // The later reads outlast any value of the writer, so they hit only if readers fill the cache.
+      if (request > 1) await ctx.sleep("40s");
+      return reader.Read({ request });
+    },
+  }),
   writer: Writer,
   reader: Reader,
   cache: Cache,
   db: Database.with({ tables: { profiles: [{ id: "Ada", text: "old" }] } }),
-});
+}, { until: "1min" });
 
 const isChanged = ({ db }) => db.row("profiles", "Ada").text === "new";
 
@@ -53,6 +62,7 @@ export const eventually = {
 
 export const sometimes = {
   cacheIsUsed({ parts: { ben } }) {
-    if (Object.values(ben.results).some((text) => text.endsWith("(cached)"))) return "A read comes from the cache.";
+    const laterReads = [ben.results[2], ben.results[3]];
+    if (laterReads.some((text) => text?.endsWith("(cached)"))) return "A read comes from the cache.";
   },
 };

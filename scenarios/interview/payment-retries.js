@@ -6,13 +6,14 @@ export const title = "Payments";
 export class Checkout {
   async Pay(ctx, from, { order }) {
     const { db, payments } = ctx.parts;
+    let chargeId = null;
     // steps of request
     return "paid";
   }
 }
 
 export class Accounting { // with webhook
-  async Webhook(ctx, from, { id: order }) {
+  async Webhook(ctx, from, { id: order, object: { chargeId } }) {
     const { db } = ctx.parts;
     // steps of webhook
   }
@@ -31,6 +32,7 @@ export const scenario = design({
   accounting: Accounting, // with webhook
   db: Database,
   payments: Payments.with({
+    chargeIds: true,
     keyLifetime: "1h", // from round 3
   }),
 });
@@ -44,8 +46,8 @@ export const always = {
   },
   ledgerIsTrue({ parts: { db, payments } }) {
     const entries = db.rows("ledger").length;
-    if (entries > 1) return "The ledger has the charge more than once.";
-    if (entries === 1 && !payments.charged.length) return "The ledger has an entry, but Ada was not charged.";
+    if (entries > 0 && !payments.charged.length) return "The ledger has an entry, but Ada was not charged.";
+    if (entries > payments.charged.length) return "The ledger has a charge more than once.";
   },
   neverRefused({ parts: { ada } }) {
     if (ada.refused.length) return "Ada's own retry was refused, so she cannot learn whether she has paid.";
@@ -54,6 +56,6 @@ export const always = {
 
 export const eventually = { // from round 2
   ledgerAgrees({ parts: { db, payments } }) {
-    if (payments.charged.length && !db.rows("ledger").length) return "Ada was charged, but the ledger has no entry.";
+    if (db.rows("ledger").length < payments.charged.length) return "Ada was charged, but the ledger lacks that charge.";
   },
 };

@@ -10,7 +10,7 @@ function askToRetry(failure) { // with begin
 }
 
 export class Dispatch {
-  async Request(ctx, from, { rider }) {
+  async Request(ctx, from, { rider, request }) {
     const { db } = ctx.parts;
     const { redis } = ctx.parts; // with lock
     // steps of request
@@ -22,10 +22,11 @@ export class Redis extends Cache { // with lock
   static crashes = false;
 }
 
-const rider = (name, server) => Client.with({
+// A retry repeats the id of its request.
+const rider = (name, request, server) => Client.with({
   attempts: 1,
   call(parts, n, ctx) {
-    const ask = () => ctx.call(server, "Request", { rider: name }, { timeout: "45s" })
+    const ask = () => ctx.call(server, "Request", { rider: name, request }, { timeout: "45s" })
       .catch(askToRetry) // with begin
     return ask()
       .catch((failure) => failure.unknown ? "try again" : Promise.reject(failure)) // from round 2
@@ -34,11 +35,11 @@ const rider = (name, server) => Client.with({
 });
 
 export const scenario = design({
-  ada: rider("Ada", "server1"),
-  ben: rider("Ben", "server2"),
+  ada: rider("Ada", "r1", "server1"),
+  ben: rider("Ben", "r2", "server2"),
   server: [Dispatch, 2],
   redis: Redis, // with lock
-  db: Database.with({ tables: { drivers: [{ id: "Dana", rider: "none" }] } }),
+  db: Database.with({ tables: { drivers: [{ id: "Dana", rider: "none", request: "none" }] } }),
 }, { until: "1min" });
 
 const riders = ({ ada, ben }) => Object.entries({ Ada: ada, Ben: ben });

@@ -4,7 +4,7 @@ import { Client, Database, Payments, design } from "netsplit/parts";
 export const title = "Seat booking";
 
 export class Booking {
-  async Buy(ctx, from, { fan }) {
+  async Buy(ctx, from, { fan, purchase }) {
     const { db, payments } = ctx.parts;
     // steps of request
     return "the seat is yours";
@@ -15,25 +15,26 @@ export class Sweeper { // with sweep
   start(ctx) {
     const { db, payments } = ctx.parts;
     ctx.every("10s", async () => {
-      for (const { fan } of await db.select("seats", { state: "paying" })) {
+      for (const { fan, purchase } of await db.select("seats", { state: "paying" })) {
         // steps of sweep
       }
     });
   }
 }
 
-const fan = (name, at, server) => Client.with({
+// A purchase is one attempt to pay with one card. Trying another card is a new purchase.
+const fan = (name, purchase, at, server) => Client.with({
   at,
   attempts: 1,
-  call: (parts, n, ctx) => ctx.call(server, "Buy", { fan: name }, { timeout: "2min" }),
+  call: (parts, n, ctx) => ctx.call(server, "Buy", { fan: name, purchase }, { timeout: "2min" }),
 });
 
 export const scenario = design({
-  ada: fan("Ada", "100ms", "server1"),
-  ben: fan("Ben", "40s", "server2"),
+  ada: fan("Ada", "p1", "100ms", "server1"),
+  ben: fan("Ben", "p2", "40s", "server2"),
   server: [Booking, 2],
   sweeper: Sweeper, // with sweep
-  db: Database.with({ tables: { seats: [{ id: "A1", state: "open", fan: "none", hold: 0 }] } }),
+  db: Database.with({ tables: { seats: [{ id: "A1", state: "open", fan: "none", purchase: "none", hold: 0 }] } }),
   payments: Payments.with({
     declines: true, // from round 3
   }),

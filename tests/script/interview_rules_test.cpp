@@ -119,7 +119,7 @@ TEST_CASE("interview: without a fault, the question names the steps or the requi
         "What if server1 runs step 2 while server2 is between steps 1 and 2?");
   CHECK(question("flash-sale", {"write:subtract"}) == "What if step 1 runs twice?");
   CHECK(question("bank-transfer", {"credit:keyed"}) ==
-        "How do your steps meet the requirement “Ben is never credited before Ada is debited”?");
+        "How do your steps meet the requirement “Ada and Ben never both have the money”?");
   CHECK(
       question("flash-sale", {"begin:read-committed", "read:plain", "write:subtract", "commit"}) ==
       "What if server1 commits only after server2 has run step 2?");
