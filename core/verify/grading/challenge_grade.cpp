@@ -135,7 +135,10 @@ Grade grade_submission(const Scenario& reference, const Scenario& attempt,
   const Challenge submitted = attempt.challenge ? *attempt.challenge : Challenge{};
   if (reference.challenge->kind != ChallengeKind::interview)
     return grade(reference, attempt.setup, submitted.answered_impossible, control, on_progress);
-  if (submitted.kind != ChallengeKind::interview || attempt.setup != reference.setup)
+  // A saved answer contains the problem's script, which may have been corrected since.
+  const bool has_same_id = !reference.id.empty() && attempt.id == reference.id;
+  const bool is_same_problem = has_same_id || attempt.setup == reference.setup;
+  if (submitted.kind != ChallengeKind::interview || !is_same_problem)
     return graded_as(Outcome::rejected, phrase("The submission is not an answer to this problem."));
   return grade(reference, submitted.interview.answer, control, on_progress, explains);
 }
