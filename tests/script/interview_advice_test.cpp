@@ -76,7 +76,8 @@ TEST_CASE("interview advice: the flash sale names what stops the second buyer of
   };
   CHECK(advice("read-committed", {"write:guarded"})
             .contains("tests the condition of the waiting update again"));
-  CHECK(advice("read-committed", {"read:locked", "write:read"}).contains("tests the reduced stock"));
+  CHECK(
+      advice("read-committed", {"read:locked", "write:read"}).contains("tests the reduced stock"));
   for (const char* level : {"repeatable-read", "serializable"}) {
     CHECK(advice(level, {"write:guarded"}).contains("serialization failure"));
     CHECK(advice(level, {"read:locked", "write:read"}).contains("serialization failure"));
