@@ -5,7 +5,6 @@
 #include <variant>
 
 #include "core/base/assert.h"
-#include "core/base/plain_text.h"
 #include "core/library/library.h"
 #include "core/scenario/script_file.h"
 #include "ui/accessibility.h"
@@ -177,9 +176,6 @@ Status App::open_link(std::string_view link) {
 
 Status App::open_file(std::string_view text, std::string_view name) {
   workspace_->toast = {};  // what was said of another file
-  const std::string converted =
-      is_utf16(text) || text.starts_with("\xef\xbb\xbf") ? plain_text(text) : std::string();
-  if (!converted.empty()) text = converted;
   return report_opening(*workspace_, open_any_file(*workspace_, text, name));
 }
 

@@ -281,7 +281,7 @@ void add_grade_command(Commands& commands) {
   command.required();
   command.list("submissions", "SUBMISSION", options.submissions,
                "A share link, a scenario or JavaScript file, a text file with a link, a folder of "
-               "such files, or a CSV or TSV file with a column of links");
+               "such files, or a table (CSV, or text with tabs) with a column of links");
   command.required();
   command.text("--csv", "FILE", options.csv,
                "Write the grades to FILE as CSV, or to standard output if FILE is -");

@@ -1,104 +1,24 @@
 #include "cli/commands/submission_table.h"
 
 #include <algorithm>
-#include <cctype>
 #include <optional>
 #include <set>
-#include <span>
-#include <string_view>
+#include <sstream>
 
-#include "cli/output/spreadsheet.h"
+#include "cli/commands/table_layout.h"
 #include "cli/shared/common.h"
-#include "core/scenario/json_reader.h"
+#include "core/base/error_text.h"
 
 namespace netsplit::cli {
 namespace {
 
-using TableRows = std::span<const SpreadsheetRow>;
-
-constexpr std::size_t table_bytes_max = 64 << 20;
-
-// The cell without the white space around it, which includes no-break and zero-width spaces.
-std::string cell_at(const SpreadsheetRow& row, std::size_t column) {
-  if (column >= row.size()) return {};
-  std::string_view cell = row[column];
-  for (std::size_t size = 0; size != cell.size();) {
-    size = cell.size();
-    for (const std::string_view space : {" ", "\t", "\n", "\f", "\u00A0", "\u200B", "\uFEFF"}) {
-      if (cell.starts_with(space)) cell.remove_prefix(space.size());
-      if (cell.ends_with(space)) cell.remove_suffix(space.size());
-    }
-  }
-  return std::string(cell);
-}
-
-bool is_blank_row(const SpreadsheetRow& row) {
-  for (std::size_t i = 0; i < row.size(); ++i) {
-    if (!cell_at(row, i).empty()) return false;
-  }
-  return true;
-}
-
-bool mentions(std::string heading, std::initializer_list<const char*> words) {
-  for (char& c : heading) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return std::any_of(words.begin(), words.end(),
-                     [&](const char* word) { return heading.contains(word); });
-}
-
-bool names_person(const std::string& cell) {
-  return mentions(cell, {"name", "student", "mail", "matrikel"});
-}
-
-bool names_link(const std::string& cell) {
-  return mentions(cell, {"link", "url", "solution", "submission", "answer", "abgabe", "lösung"});
-}
+constexpr std::string_view link_sample = "v1.";
 
 std::size_t links_in_row(const SpreadsheetRow& row) {
   return static_cast<std::size_t>(std::count_if(row.begin(), row.end(), has_link));
 }
 
-std::optional<std::size_t> column_with_most_links(TableRows rows) {
-  std::vector<std::size_t> links(1);
-  for (const SpreadsheetRow& row : rows) {
-    links.resize(std::max(links.size(), row.size()));
-    for (std::size_t i = 0; i < row.size(); ++i) links[i] += has_link(row[i]) ? 1 : 0;
-  }
-  const auto most = std::max_element(links.begin(), links.end());
-  if (*most == 0) return std::nullopt;
-  return static_cast<std::size_t>(most - links.begin());
-}
-
-// The row that looks most like headings and has text above the links. Titles may come before it,
-// and may have links of their own, such as the link to the assignment.
-std::optional<std::size_t> heading_row(TableRows rows, const Scenario& reference) {
-  constexpr std::size_t title_rows_max = 50;
-  std::optional<std::size_t> best;
-  std::ptrdiff_t best_score = 0;
-  for (std::size_t i = 0; i < std::min(rows.size(), title_rows_max); ++i) {
-    const SpreadsheetRow& row = rows[i];
-    const std::ptrdiff_t score = std::count_if(row.begin(), row.end(), [](const std::string& cell) {
-      return names_person(cell) || names_link(cell);
-    });
-    if (score <= best_score || links_in_row(row) > 0) continue;
-    const std::optional<std::size_t> column = column_with_most_links(rows.subspan(i));
-    if (!column || cell_at(row, *column).empty()) continue;
-    const bool follows_submission =
-        std::any_of(rows.begin(), rows.begin() + static_cast<std::ptrdiff_t>(i),
-                    [&](const SpreadsheetRow& earlier) {
-                      const std::string cell = cell_at(earlier, *column);
-                      return has_link(cell) && !is_assignment(cell, reference);
-                    });
-    const auto is_name_heading = [](const std::string& cell) { return mentions(cell, {"name"}); };
-    const bool is_unmistakable =
-        !best && names_link(row[*column]) && std::any_of(row.begin(), row.end(), is_name_heading);
-    if (follows_submission && !is_unmistakable) continue;
-    // A student's row can mention as many words as short headings do, as in "Student 1, no link".
-    if (best && names_link(cell_at(rows[*best], *column)) && best_score > 1) continue;
-    best = i;
-    best_score = score;
-  }
-  return best;
-}
+std::string row_label(std::size_t index) { return "row " + std::to_string(index + 1); }
 
 std::string column_label(const SpreadsheetRow& headings, std::size_t column) {
   const std::string heading = cell_at(headings, column);
@@ -126,8 +46,7 @@ Result<std::size_t> solution_column(TableRows rows, const SpreadsheetRow& headin
   std::string labels;
   for (const std::size_t column : competing) {
     const bool has_attempt = std::any_of(rows.begin(), rows.end(), [&](const SpreadsheetRow& row) {
-      const std::string cell = cell_at(row, column);
-      return has_link(cell) && !is_assignment(cell, reference);
+      return is_attempt(cell_at(row, column), reference);
     });
     if (!has_attempt) continue;
     labels += (columns.empty() ? "" : " and ") + in_quotes(column_label(headings, column));
@@ -137,27 +56,44 @@ Result<std::size_t> solution_column(TableRows rows, const SpreadsheetRow& headin
   return Error{"the solutions may be in " + labels + "; keep only one of these columns"};
 }
 
+// The lines of the cell that look like rows of the table. A student's answer may also repeat its
+// link on several lines, as Moodle's footnotes do, but without a separator.
+std::size_t rows_in_cell(const std::string& cell) {
+  std::size_t count = 0;
+  std::istringstream lines(cell);
+  for (std::string line; std::getline(lines, line);)
+    count += has_link(line) && line.find_first_of(",;\t") != line.npos ? 1 : 0;
+  return count;
+}
+
+// Two stray quotes join the rows between them into one cell.
 bool spans_several_links(const SpreadsheetRow& row) {
   return std::any_of(row.begin(), row.end(), [&](const std::string& cell) {
-    return has_link(cell.substr(0, cell.rfind('\n') + 1)) &&
-           (cell.find("#v1.") != cell.rfind("#v1.") || links_in_row(row) > 1);
+    const std::size_t joined_rows = cell.contains('\n') ? rows_in_cell(cell) : 0;
+    return joined_rows > 1 || (joined_rows == 1 && links_in_row(row) > 1);
   });
 }
 
-// The cells whose headings name a person, or else the first cell that is not the link.
-std::string name_in(const SpreadsheetRow& row, const SpreadsheetRow& headings,
-                    std::size_t link_column) {
-  std::string name;
-  for (const char* word : {"name", "student", "mail"}) {
-    for (std::size_t i = 0; i < headings.size(); ++i) {
-      const std::string cell = cell_at(row, i);
-      if (i != link_column && !cell.empty() && mentions(headings[i], {word}) &&
-          !mentions(headings[i], {"file", "assignment", "course", "challenge"}))
-        name += (name.empty() ? "" : " ") + cell;
-    }
-    if (!name.empty()) return name;
+// The first cells of a row, for a message.
+std::string row_excerpt(const SpreadsheetRow& row) {
+  constexpr std::size_t cells_max = 3;
+  std::string excerpt;
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < row.size(); ++i) {
+    if (cell_at(row, i).empty()) continue;
+    if (++count > cells_max) return excerpt + ", …";
+    excerpt += (count > 1 ? ", " : "") + in_quotes(cell_at(row, i));
   }
-  return cell_at(row, link_column == 0 ? 1 : 0);
+  return excerpt;
+}
+
+// A student without a link can look just like a heading, so every row that is left out is named.
+void note_ungraded_rows(const std::string& path, TableRows rows, std::size_t heading) {
+  for (std::size_t i = 0; i <= heading; ++i) {
+    if (filled_cell_count(rows[i]) == 0) continue;
+    note(path + ", " + row_label(i) + " is " + (i == heading ? "" : "above ") +
+         "the heading, and is not graded: " + row_excerpt(rows[i]));
+  }
 }
 
 std::vector<Submission::Cell> other_cells(const SpreadsheetRow& row, const SpreadsheetRow& headings,
@@ -173,41 +109,56 @@ std::vector<Submission::Cell> other_cells(const SpreadsheetRow& row, const Sprea
 
 }  // namespace
 
+bool is_table_text(const std::string& text, const Scenario& reference) {
+  std::vector<SpreadsheetRow> rows = read_spreadsheet(text, link_sample);
+  std::erase_if(rows, [](const SpreadsheetRow& row) { return filled_cell_count(row) == 0; });
+  const auto has_attempt_in_own_cell = [&](const SpreadsheetRow& row) {
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      const std::string cell = cell_at(row, i);
+      if (!cell.contains(' ') && is_attempt(cell, reference)) return filled_cell_count(row) > 1;
+    }
+    return false;
+  };
+  const auto students = std::count_if(rows.begin(), rows.end(), has_attempt_in_own_cell);
+  if (students != 1) return students > 1;
+  return links_in_row(rows.front()) == 0 && filled_cell_count(rows.front()) > 1 &&
+         std::all_of(rows.begin(), rows.end(),
+                     [&](const SpreadsheetRow& row) { return row.size() == rows.front().size(); });
+}
+
 Result<std::vector<Submission>> submissions_in_table(const std::string& path,
+                                                     const std::string& text,
                                                      const Scenario& reference) {
-  const Result<std::string> bytes = read_input(path, table_bytes_max);
-  if (!bytes) return bytes.failure();
-  if (bytes.value().size() > table_bytes_max) return Error{path + ": the file exceeds 64 MiB"};
-  const std::vector<SpreadsheetRow> rows = read_spreadsheet(bytes.value(), "v1.");
+  const std::vector<SpreadsheetRow> rows = read_spreadsheet(text, link_sample);
   if (!column_with_most_links(rows))
     return Error{path + ": expected a column of share links, which contain \"#v1.\""};
-  const auto place = [](std::size_t row) { return "row " + std::to_string(row + 1); };
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (!spans_several_links(rows[i])) continue;
+    return Error{path + ", " + row_label(i) +
+                 ": a cell spans several links; is there a stray quote?"};
+  }
   const std::optional<std::size_t> heading = heading_row(rows, reference);
+  if (heading) note_ungraded_rows(path, rows, *heading);
   const SpreadsheetRow headings = heading ? rows[*heading] : SpreadsheetRow();
   const std::size_t first = heading ? *heading + 1 : 0;
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    const std::string where = path + ", " + place(i);
-    if (spans_several_links(rows[i]))
-      return Error{where + ": a cell spans several links; is there a stray quote?"};
-    if (i < first && links_in_row(rows[i]) > 0)
-      note(where + ": this link is above the headings, so it is not graded");
-  }
   const TableRows students = TableRows(rows).subspan(first);
   const std::set<std::size_t> competing = competing_columns(students);
   const Result<std::size_t> found = solution_column(students, headings, competing, reference);
   if (!found) return Error{path + ": " + found.error()};
+  const NameColumns names = name_columns(students, headings);
   std::vector<Submission> submissions;
   for (std::size_t i = first; i < rows.size(); ++i) {
     const SpreadsheetRow& row = rows[i];
-    if (is_blank_row(row)) continue;
+    // Exports that were joined into one file repeat the heading.
+    if (filled_cell_count(row) == 0 || row == headings) continue;
     std::size_t column = found.value();
-    const std::string name = name_in(row, headings, column);
     // An unquoted comma in a name moves the link to the next column.
     const auto linked =
         static_cast<std::size_t>(std::find_if(row.begin(), row.end(), has_link) - row.begin());
     if (linked < row.size() && !competing.contains(linked)) column = linked;
+    const std::string name = name_in(row, names, column);
     const std::string link = cell_at(row, column);
-    submissions.push_back({name.empty() ? place(i) : name, path + ", " + place(i), link,
+    submissions.push_back({name.empty() ? row_label(i) : name, path + ", " + row_label(i), link,
                            link.empty() ? "the row has no link" : "",
                            other_cells(row, headings, column)});
   }

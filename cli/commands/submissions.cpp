@@ -1,10 +1,13 @@
 #include "cli/commands/submissions.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
+#include <utility>
 
 #include "cli/commands/submission_table.h"
 #include "cli/shared/common.h"
+#include "core/base/lists.h"
 #include "core/base/plain_text.h"
 #include "core/base/platform/files.h"
 #include "core/base/spelling.h"
@@ -14,15 +17,38 @@
 namespace netsplit::cli {
 namespace {
 
-bool is_table(const std::filesystem::path& file) {
-  const std::string extension = lower_case(file.extension().string());
-  return extension == ".csv" || extension == ".tsv";
+constexpr std::size_t table_bytes_max = 64 << 20;
+constexpr std::array table_extensions{".csv", ".tsv", ".tab"};
+constexpr std::array workbook_extensions{".xlsx", ".xlsm", ".xls", ".ods", ".numbers"};
+constexpr const char* how_to_save_table =
+    "\"CSV UTF-8\" in Excel, or CSV with the character set UTF-8 in LibreOffice and Numbers";
+
+Result<std::string> text_of_table(const std::string& path) {
+  Result<std::string> bytes = read_input(path, table_bytes_max);
+  if (!bytes) return bytes;
+  if (bytes.value().size() > table_bytes_max) return Error{path + ": the file exceeds 64 MiB"};
+  Result<std::string> text = plain_text(std::move(bytes).value(), path);
+  return text ? std::move(text) : Error{text.error() + ": choose " + how_to_save_table};
 }
 
-Submission submission_in_file(const std::filesystem::path& file, const std::string& name) {
-  const Result<std::string> text = read_input(file.string());
-  if (!text) return {name, file.string(), {}, text.error(), {}};
-  return {name, file.string(), plain_text(text.value()), {}, {}};
+// A file that is one submission is never an error, even if it cannot be read.
+Result<std::vector<Submission>> submissions_in_file(const std::filesystem::path& file,
+                                                    const std::string& name,
+                                                    const Scenario& reference) {
+  const std::string path = file.string();
+  const std::string extension = lower_case(file.extension().string());
+  if (contains(workbook_extensions, extension))
+    return Error{path + ": expected CSV; export the sheet as " + how_to_save_table};
+  if (contains(table_extensions, extension)) {
+    const Result<std::string> text = text_of_table(path);
+    if (!text) return text.failure();
+    return submissions_in_table(path, text.value(), reference);
+  }
+  const Result<std::string> text = read_text_input(path);
+  if (!text) return std::vector{Submission{name, path, {}, text.error(), {}}};
+  if (extension != ".js" && extension != ".json" && is_table_text(text.value(), reference))
+    return submissions_in_table(path, text.value(), reference);
+  return std::vector{Submission{name, path, text.value(), {}, {}}};
 }
 
 Result<std::vector<Submission>> submissions_in_folder(const std::string& folder,
@@ -44,9 +70,7 @@ Result<std::vector<Submission>> submissions_in_folder(const std::string& folder,
   std::vector<Submission> submissions;
   for (const std::filesystem::path& file : files) {
     const std::string name = file.lexically_relative(folder).string();
-    const Result<std::vector<Submission>> found =
-        is_table(file) ? submissions_in_table(file.string(), reference)
-                       : std::vector{submission_in_file(file, name)};
+    const Result<std::vector<Submission>> found = submissions_in_file(file, name, reference);
     if (found)
       submissions.insert(submissions.end(), found.value().begin(), found.value().end());
     else
@@ -95,13 +119,7 @@ Result<std::vector<Submission>> submissions_in(const std::string& argument,
   std::error_code error;
   const std::filesystem::path path = argument;
   if (std::filesystem::is_directory(path, error)) return submissions_in_folder(argument, reference);
-  if (platform::exists(argument)) {
-    const std::string extension = lower_case(path.extension().string());
-    if (is_table(path)) return submissions_in_table(argument, reference);
-    if (extension == ".xlsx" || extension == ".ods")
-      return Error{argument + ": expected CSV; export the sheet in that format"};
-    return std::vector{submission_in_file(path, argument)};
-  }
+  if (platform::exists(argument)) return submissions_in_file(path, argument, reference);
   if (has_link(argument)) return std::vector{Submission{{}, "command line", argument, {}, {}}};
   return Error{"there is no file or folder \"" + argument.substr(0, 80) +
                "\"; expected a share link, a file or a folder"};

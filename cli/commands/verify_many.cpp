@@ -34,7 +34,7 @@ struct ScenarioResult {
 
 // Such a file describes one run of a design, and `netsplit run` tests it.
 bool is_saved_counterexample(const std::string& file) {
-  const Result<std::string> text = read_input(file);
+  const Result<std::string> text = read_text_input(file);
   if (!text) return false;
   const Result<Json> json = parse_json(text.value(), file);
   return json && (json.value().contains("regression") || json.value().contains("trace_hash"));

@@ -111,7 +111,7 @@ void read_nodes(OptionReader& reader, const TestWords& words, maelstrom::TestOpt
   reader.number("node-count", words.node_count, 1, nodes_max, count);
   std::string all;
   if (!words.nodes_file.empty()) {
-    const Result<std::string> content = read_input(words.nodes_file);
+    const Result<std::string> content = read_text_input(words.nodes_file);
     if (!content) return reader.fail("--nodes-file: " + content.error());
     all = content.value();
   }

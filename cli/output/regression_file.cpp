@@ -9,7 +9,6 @@
 #include "cli/shared/loader.h"
 #include "cli/shared/protected_files.h"
 #include "core/base/hash.h"
-#include "core/base/plain_text.h"
 #include "core/base/platform/files.h"
 #include "core/scenario/scenario_json.h"
 #include "core/scenario/script_file.h"
@@ -88,10 +87,10 @@ Result<std::string> code_file_for(const std::string& what, const std::string& ou
       "--regression: expected a scenario whose protocol is a JavaScript file; to shrink a link, "
       "name that file with --code"};
   if (!platform::exists(what)) return no_file;
-  const Result<std::string> text = read_input(what);
+  const Result<std::string> text = read_text_input(what);
   if (!text) return text.failure();
   fs::path code;
-  if (is_javascript(plain_text(text.value()))) {
+  if (is_javascript(text.value())) {
     code = what;
   } else {
     (void)with_script_beside(text.value(), what, [&](const std::string& name) {

@@ -1,10 +1,9 @@
 #include "cli/output/spreadsheet.h"
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
-#include "core/base/escape.h"
-#include "core/base/plain_text.h"
-#include "core/base/utf8.h"
 #include "core/history/csv.h"
 
 namespace netsplit::cli {
@@ -12,39 +11,33 @@ namespace {
 
 bool is_non_ascii(char c) { return static_cast<unsigned char>(c) >= 0x80; }
 
-// Bytes that are not UTF-8 are taken for Windows-1252, which Excel writes by default.
-std::string as_utf8(std::string_view text) {
-  constexpr std::u16string_view from_0x80 = u"€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
-  std::string result;
-  while (!text.empty()) {
-    const std::size_t size = first_character_size(text);
-    if (size == 1 && is_non_ascii(text[0])) {
-      const unsigned byte = static_cast<unsigned char>(text[0]);
-      append_utf8(result, byte < 0xA0 ? from_0x80[byte - 0x80] : byte);
-    } else {
-      result += text.substr(0, size);
-    }
-    text.remove_prefix(size);
-  }
-  return result;
-}
+struct ParsedSheet {
+  std::vector<SpreadsheetRow> rows;
+  std::size_t regularity = 0;  // higher with the right separator
+};
 
-// Judges by the lines from the first one with the sample onwards, since a title may come before.
-char separator_of(std::string_view text, std::string_view sample) {
-  constexpr std::string_view candidates = ",;\t";
-  if (const std::size_t at = text.find(sample); at != text.npos)
-    text.remove_prefix(text.rfind('\n', at) + 1);
-  std::size_t counts[3] = {};
-  bool is_quoted = false;
-  for (const char c : text) {
-    is_quoted = c == '"' ? !is_quoted : is_quoted && c != '\n';
-    if (const std::size_t at = candidates.find(c); at != candidates.npos && !is_quoted)
-      ++counts[at];
+// The right separator splits the rows of data, gives many rows their width, and stands next to the
+// quotes. A title has another width, and the wrong separators occur only in some cells.
+ParsedSheet parse_sheet(std::string_view text, char separator, std::string_view sample) {
+  ParsedSheet sheet;
+  std::map<std::size_t, std::size_t> rows_of_width;
+  std::size_t quoted_cells = 0;
+  std::size_t agreeing_rows = 0;
+  std::vector<std::size_t> data_widths;
+  for (std::size_t at = 0; at < text.size();) {
+    check::CsvRow row = check::read_csv_row(text, at, separator);
+    const bool is_data =
+        std::any_of(row.cells.begin(), row.cells.end(),
+                    [&](const std::string& cell) { return cell.contains(sample); });
+    ++rows_of_width[row.cells.size()];
+    quoted_cells += row.quoted.size();
+    if (is_data && row.cells.size() > 1) data_widths.push_back(row.cells.size());
+    sheet.rows.push_back(std::move(row.cells));
   }
-  // Commas also occur in the cells of a file with another separator, but not the other way round.
-  const auto lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
-  if (counts[2] > lines / 2) return '\t';
-  return counts[1] > lines / 2 ? ';' : ',';
+  for (const std::size_t width : data_widths)
+    agreeing_rows = std::max(agreeing_rows, rows_of_width[width]);
+  sheet.regularity = data_widths.size() + agreeing_rows + quoted_cells;
+  return sheet;
 }
 
 // A spreadsheet would drop the zeros of "007", expand "1E5" and round a long number.
@@ -56,14 +49,17 @@ bool is_altered_as_number(const std::string& cell) {
 
 }  // namespace
 
-std::vector<SpreadsheetRow> read_spreadsheet(std::string_view bytes, std::string_view sample) {
-  std::string text = as_utf8(plain_text(bytes));
-  const char separator = separator_of(text, sample);
-  if (text.starts_with("sep=")) text.erase(0, text.find('\n'));
-  std::vector<SpreadsheetRow> rows;
-  for (std::size_t at = 0; at < text.size();)
-    rows.push_back(check::read_csv_row(text, at, separator).cells);
-  return rows;
+std::vector<SpreadsheetRow> read_spreadsheet(std::string_view text, std::string_view sample) {
+  // Excel's convention: the first line may name the separator.
+  if (text.starts_with("sep=") && text.find('\n') == 5)
+    return parse_sheet(text.substr(5), text[4], sample).rows;
+  // Cells contain commas more often than semicolons or tabs, so a comma must fit strictly better.
+  ParsedSheet best = parse_sheet(text, '\t', sample);
+  for (const char separator : {';', ','}) {
+    ParsedSheet other = parse_sheet(text, separator, sample);
+    if (other.regularity > best.regularity) best = std::move(other);
+  }
+  return std::move(best.rows);
 }
 
 std::string write_csv(const std::vector<SpreadsheetRow>& rows) {

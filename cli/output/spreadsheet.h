@@ -9,10 +9,10 @@ namespace netsplit::cli {
 
 using SpreadsheetRow = std::vector<std::string>;
 
-// The separator is a comma, a semicolon or a tab. The text is UTF-8, UTF-16 or Windows-1252.
-// Rows without any text are kept, so that a row's index matches the spreadsheet. `sample` is
-// text that a row of data contains.
-std::vector<SpreadsheetRow> read_spreadsheet(std::string_view bytes, std::string_view sample);
+// The separator is a comma, a semicolon or a tab. Rows without any text are kept, so that a row's
+// index matches the spreadsheet. `sample` is text that a row of data contains.
+// Requires: the text comes from plain_text.
+std::vector<SpreadsheetRow> read_spreadsheet(std::string_view text, std::string_view sample);
 
 // Comma-separated UTF-8. A cell that a spreadsheet would run or alter gets a leading
 // apostrophe, and a file with non-ASCII text gets the byte order mark that Excel needs.

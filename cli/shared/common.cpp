@@ -14,6 +14,7 @@
 #include "core/base/escape.h"
 #include "core/base/hash.h"
 #include "core/base/names.h"
+#include "core/base/plain_text.h"
 #include "core/base/platform/files.h"
 #include "core/base/platform/platform.h"
 #include "core/base/printable_text.h"
@@ -56,6 +57,14 @@ Result<std::string> read_input(const std::string& path, std::size_t bytes_max) {
   protect_input(path);
   return path == "-" ? platform::read_stream(path, stdin, bytes_max)
                      : platform::read_file(path, bytes_max);
+}
+
+Result<std::string> read_text_input(const std::string& path, std::size_t bytes_max) {
+  Result<std::string> bytes = read_input(path, bytes_max);
+  if (!bytes) return bytes;
+  if (bytes.value().size() > bytes_max)
+    return Error{path + ": the file exceeds " + std::to_string(bytes_max >> 20) + " MiB"};
+  return plain_text(std::move(bytes).value(), path);
 }
 
 namespace {

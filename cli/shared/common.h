@@ -56,6 +56,8 @@ std::string link_mismatch(const ShareLink& link);
 // Reads a file, or standard input for "-". A parser refuses a scenario that exceeds the default.
 // No output of the command can replace the file from then on.
 Result<std::string> read_input(const std::string& path, std::size_t bytes_max = 4 << 20);
+// The same, decoded by plain_text. A longer file is an error.
+Result<std::string> read_text_input(const std::string& path, std::size_t bytes_max = 4 << 20);
 
 // Parse an option's text into `value`, which keeps its default if the text is empty.
 template <class Number>

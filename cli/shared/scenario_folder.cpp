@@ -7,7 +7,6 @@
 #include <string_view>
 
 #include "cli/shared/common.h"
-#include "core/base/plain_text.h"
 #include "core/base/spelling.h"
 #include "core/scenario/script_file.h"
 
@@ -49,9 +48,9 @@ std::string_view why_skipped(const std::filesystem::path& path, bool is_imported
   if (settings.contains(name)) return "it is another tool's configuration file";
   std::error_code fault;
   if (std::filesystem::is_other(path, fault)) return "it is not a regular file";
-  const Result<std::string> bytes = read_input(path.string());
-  if (!bytes) return {};
-  const std::string text = plain_text(bytes.value());
+  const Result<std::string> read = read_text_input(path.string());
+  if (!read) return {};
+  const std::string& text = read.value();
   if (!name.ends_with(".json")) {
     const bool is_design =
         !is_imported && text.contains("netsplit/parts") && text.contains("design(");

@@ -4,13 +4,13 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/result.h"
+
 namespace netsplit {
 
-// By its byte order mark, or by a zero byte in each of its first two ASCII characters.
-bool is_utf16(std::string_view bytes);
-
-// UTF-8 without a byte order mark, with "\n" in place of "\r\n" and of a lone "\r". The input is
-// UTF-8 or UTF-16.
-std::string plain_text(std::string_view bytes);
+// UTF-8 without a byte-order mark, with "\n" in place of "\r\n" and of a lone "\r". The bytes are
+// UTF-16 if they begin with its byte-order mark, and otherwise UTF-8.
+// Errors: the bytes are not text in that encoding. The message begins with `where`.
+Result<std::string> plain_text(std::string bytes, std::string_view where);
 
 }  // namespace netsplit

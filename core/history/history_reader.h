@@ -79,7 +79,7 @@ struct RecordedHistory {
 // Whether any of it begins as an operation of a form that is read.
 bool has_operation(std::string_view text);
 
-// Requires: plain text (plain_text.h). Errors: start with `where:line:` and say what was found and
+// Requires: plain text (text_of_file). Errors: start with `where:line:` and say what was found and
 // what was expected.
 Result<RecordedHistory> read_recorded(std::string text, std::string where);
 

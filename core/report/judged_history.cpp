@@ -7,12 +7,12 @@
 #include "core/base/error_text.h"
 #include "core/base/lists.h"
 #include "core/base/names.h"
+#include "core/base/plain_text.h"
 #include "core/history/linearizability/explanation.h"
 #include "core/history/linearizability/history_from_file.h"
 #include "core/history/linearizability/history_from_run.h"
 #include "core/history/linearizability/ignored_observations.h"
 #include "core/history/linearizability/object_names.h"
-#include "core/history/plain_text.h"
 #include "core/history/transactions/isolation_level.h"
 #include "core/history/transactions/transaction_judge.h"
 #include "core/history/workload.h"
@@ -247,8 +247,15 @@ JudgedHistory judge_object(check::History history, const std::string& source,
 
 Result<std::string> text_of_file(std::string bytes, const std::string& source) {
   Result<std::string> plain = unpacked(std::move(bytes), source);
-  if (!plain) return plain;
-  return check::plain_text(std::move(plain).value());
+  // The reader of histories refuses Jepsen's binary format by name.
+  if (!plain || plain.value().starts_with(std::string("JEPSEN") + '\0')) return plain;
+  Result<std::string> decoded = plain_text(std::move(plain).value(), source);
+  if (!decoded) return decoded;
+  // A history that was copied from Markdown may still have the end of its code block.
+  std::string& text = decoded.value();
+  const std::size_t end = text.find_last_not_of(" \t\n`");
+  if (end != text.npos && text.find("\n```", end) != text.npos) text.resize(end + 1);
+  return decoded;
 }
 
 Result<HistoryInFile> read_history_file(std::string bytes, const std::string& source,

@@ -128,10 +128,11 @@ Result<std::string> with_imported_files(
         (importer.empty() ? "" : importer + ", ") + "line " + std::to_string(line) + ": ";
     if (!path.ends_with(".js") && !path.ends_with(".mjs"))
       return Error{place + "cannot import \"" + path + "\": expected a name that ends in .js"};
-    const Result<std::string> text = read(path);
+    Result<std::string> text = read(path);
+    if (text) text = plain_text(std::move(text).value(), path);
     if (!text) return Error{place + text.error_phrase()};
     paths.push_back(path);
-    std::string code = plain_text(text.value());
+    std::string code = std::move(text).value();
     // A file may import the script itself, which must not be evaluated twice.
     if (code == entry) code = "export * from \"netsplit/entry\";\n";
     script.append(file_marker).append(path).append("\n").append(code);

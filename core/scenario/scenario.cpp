@@ -333,7 +333,9 @@ Json scenario_json(const Scenario& scenario) {
 }
 
 Result<Scenario> parse_scenario(std::string_view json, std::string_view where, int format) {
-  const std::string text = plain_text(json);
+  const Result<std::string> decoded = plain_text(std::string(json), where);
+  if (!decoded) return decoded.failure();
+  const std::string& text = decoded.value();
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   const bool is_named_as_script =
       where.ends_with(".js") || where.ends_with(".mjs") || where.ends_with(".ts");
@@ -350,7 +352,9 @@ Result<std::vector<Input>> parse_script(std::string_view json, std::string_view 
                                         const Setup& setup) {
   const Result<ProtocolEntry> entry = protocol_of(setup);
   NETSPLIT_ASSERT(entry);
-  const Result<Json> parsed = parse_json(plain_text(json), where);
+  const Result<std::string> text = plain_text(std::string(json), where);
+  if (!text) return text.failure();
+  const Result<Json> parsed = parse_json(text.value(), where);
   if (!parsed) return parsed.failure();
   Fault fault{std::string(where), {}};
   SetupNames names(setup, *entry.value().info);

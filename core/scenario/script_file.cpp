@@ -126,7 +126,9 @@ Result<Scenario> with_script(const Scenario& scenario, std::string_view source, 
 
 Result<std::string> with_script_beside(std::string text, std::string_view where,
                                        const ReadBeside& read) {
-  text = plain_text(text);
+  Result<std::string> decoded = plain_text(std::move(text), where);
+  if (!decoded) return decoded;
+  text = std::move(decoded).value();
   if (is_javascript(text)) {
     Result<std::string> bundle = with_imported_files(std::move(text), read);
     return bundle ? bundle : Error{std::string(where) + ": " + bundle.error_phrase()};
@@ -141,9 +143,10 @@ Result<std::string> with_script_beside(std::string text, std::string_view where,
     return text;
   const std::string file = code->at("file").get<std::string>();
   Result<std::string> source = read(file);
+  if (source) source = plain_text(std::move(source).value(), file);
   if (source) {
     const std::string folder = file.substr(0, file.rfind('/') + 1);
-    source = with_imported_files(plain_text(source.value()),
+    source = with_imported_files(std::move(source).value(),
                                  [&](const std::string& path) { return read(folder + path); });
   }
   if (!source) return Error{std::string(where) + ": code.file: " + source.error_phrase()};

@@ -51,7 +51,7 @@ expect 0 grade solved.json "$good" --junit -
 
 printf '%s\r\n' 'Time;First name;Last name;Solution' "1;=1+1;<b>;$good" "2;\"Extra; move\";;$extra" "3;Lease;;$short_lease" \
   "4;Weakened;;$weakened" "5;Damaged;;${good:0:80}" '6;Empty;;' "7;\"Stray quote;;$good" >class.csv
-printf '8;J\xfcrgen;;%s\r\n' "$good" >>class.csv
+printf '8;Jürgen;;%s\r\n' "$good" >>class.csv
 expect 1 grade homework.json class.csv --csv grades.csv --junit grades.xml
 prints "Result: 3 of 8 submissions solved the challenge"
 for row in "'=1+1 <b>,yes,1,solved," '"Extra; move",no,,rejected,Move 3 (pause at 10s)' 'Lease,no,,rejected,The challenge does not allow' \

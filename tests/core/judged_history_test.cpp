@@ -89,7 +89,6 @@ TEST_CASE("files: each form of a history is read, and judged as what it is") {
       {"a byte-order mark", "\xef\xbb\xbf" + stale, "register", false},
       {"UTF-16, as Windows saves it", utf16(stale, false, true), "register", false},
       {"UTF-16, the other way", utf16(stale, true, true), "register", false},
-      {"UTF-16 without a mark", utf16(stale, false, false), "register", false},
       {"line ends of Windows", replaced(stale, "\n", "\r\n"), "register", false},
       {"line ends of old Macs", "; a history\r" + replaced(stale, "\n", "\r"), "register", false},
       {"empty lines", "\n\n" + replaced(stale, "\n", "\n\n"), "register", false},
@@ -525,8 +524,8 @@ TEST_CASE("files: a set's explanation names the last update, if the real-time or
           .empty());
 }
 
-TEST_CASE("files: the window's report survives control characters and invalid UTF-8") {
-  const std::string text = edn({"0 write \"a\"", "1 read =\"b\x01\xff\""});
+TEST_CASE("files: the window's report survives control characters") {
+  const std::string text = edn({"0 write \"a\"", "1 read =\"b\x01\""});
   const Result<HistoryView> view =
       parse_history_view(run_history_job(write_history_job({"file", {}, -1, text})));
   REQUIRE_MESSAGE(view.ok(), (view.ok() ? "" : view.error()));
@@ -534,14 +533,16 @@ TEST_CASE("files: the window's report survives control characters and invalid UT
   CHECK(
       report.starts_with("Not linearizable.\n2 operations, checked against the register model.\n"));
   CHECK(report.find("read \"b") != std::string::npos);
-  CHECK(report.find_first_of("\x01\xff") == std::string::npos);
+  CHECK(!report.contains('\x01'));
 }
 
 TEST_CASE("files: a damaged one is refused with what was expected") {
   const std::string whole = packed(stale);
   CHECK(judge(whole.substr(0, whole.size() / 2)).error() ==
         "file: the gzip file is truncated or corrupt");
-  CHECK(judge("JEPSEN\x01\x02").error().find("Jepsen's binary format") != std::string::npos);
+  CHECK(judge(std::string("JEPSEN\0\0\0\1\xff", 11)).error().contains("Jepsen's binary format"));
+  CHECK(judge(utf16(stale, false, false)).error().contains("UTF-16 without a byte-order mark"));
+  CHECK(judge("; caf\xe9\n" + stale).error().starts_with("file: the file is not UTF-8 (line 1 "));
   CHECK(judge(edn({"0 txn [[:append :x 1]]", "1 txn [[:append :x 1]]"})).error() ==
         "file:3: 1 is written to key :x twice (first on line 1); expected unique values, or "
         "--model multi-register");

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "core/base/rng.h"
-#include "core/history/plain_text.h"
 #include "core/history/transactions/isolation_level.h"
 #include "core/history/transactions/transaction_judge.h"
 

@@ -91,10 +91,10 @@ TEST_CASE("history job: transactions are bars too, and one of them tells what it
   CHECK_FALSE(view_of({"txn.edn", {}, 2, transactions}).ok());
 }
 
-TEST_CASE("history job: control characters and invalid UTF-8 in the file reach the window") {
+TEST_CASE("history job: control characters, and invalid UTF-8 in a name, reach the window") {
   const std::string odd =
       "{:process 0, :type :invoke, :f :read, :value nil}\n"
-      "{:process 0, :type :ok, :f :read, :value \"a\x01\xff\"}\n";
+      "{:process 0, :type :ok, :f :read, :value \"a\x01\"}\n";
   const Result<HistoryView> made = view_of({"\xff\x01.edn", {}, -1, odd});
   REQUIRE_MESSAGE(made.ok(), (made.ok() ? "" : made.error()));
   CHECK(made.value().bars.size() == 1);

@@ -26,6 +26,12 @@ std::string as_utf16(std::u16string_view text, bool big_endian) {
   return bytes;
 }
 
+// The text, or why there is none.
+std::string decoded(const std::string& bytes) {
+  const Result<std::string> text = plain_text(bytes, "a.txt");
+  return text ? text.value() : text.error();
+}
+
 std::string wrapped(const std::string& text, const std::string& separator) {
   std::string result;
   for (std::size_t at = 0; at < text.size(); at += 20)
@@ -36,13 +42,25 @@ std::string wrapped(const std::string& text, const std::string& separator) {
 }  // namespace
 
 TEST_CASE("plain text: UTF-16, byte order marks, CRLF and CR become UTF-8 with LF") {
+  for (const bool big_endian : {false, true})
+    CHECK(decoded(as_utf16(u"\uFEFFaß€\U0001F600\r\n", big_endian)) == "aß€\U0001F600\n");
+  CHECK(decoded("\uFEFFa\r\n\r\nb\r") == "a\n\nb\n");
+  CHECK(decoded("\U0001F600") == "\U0001F600");
+  CHECK(decoded("").empty());
+}
+
+TEST_CASE("plain text: any other encoding is refused with its cause, and never guessed") {
+  CHECK(decoded("a\rJ\xfcrgen") ==
+        "a.txt: the file is not UTF-8 (line 2 has an invalid byte); save it as UTF-8");
+  for (const char* invalid : {"caf\xc3", "\xc0\xaf", "\xed\xa0\x80", "\xf4\x90\x80\x80"})
+    CHECK(decoded(invalid).contains("is not UTF-8"));
   for (const bool big_endian : {false, true}) {
-    CHECK(plain_text(as_utf16(u"\uFEFFaß€\U0001F600\r\n", big_endian)) == "aß€\U0001F600\n");
-    CHECK(plain_text(as_utf16(u"{}\r\n", big_endian)) == "{}\n");
-    CHECK(plain_text(as_utf16(u"\uFEFF\xD800x", big_endian)) == "\uFFFDx");
+    CHECK(decoded(as_utf16(u"{}\r\n", big_endian)).contains("UTF-16 without a byte-order mark"));
+    for (const char16_t* lone_surrogate : {u"\uFEFF\xD800x", u"\uFEFFx\xD800", u"\uFEFF\xDC00x"})
+      CHECK(decoded(as_utf16(lone_surrogate, big_endian)).contains("is not UTF-16"));
+    CHECK(decoded(as_utf16(u"\uFEFFab", big_endian) + "c").contains("is not UTF-16"));
   }
-  CHECK(plain_text("\uFEFFa\r\n\r\nb\r") == "a\n\nb\n");
-  CHECK(plain_text("").empty());
+  CHECK(decoded(std::string("\xff\xfe\0\0a\0\0\0", 8)).contains("UTF-32"));
 }
 
 TEST_CASE("scenario files: one saved on Windows is the same scenario") {

@@ -151,8 +151,8 @@ TEST_CASE("history picture: every operation is drawn once, and no text overlaps 
 TEST_CASE("history picture: what a history says cannot break out of the picture") {
   const ui::PictureContext context(ui::Theme::light);
   const Result<History> history = read_history(
-      "{:process 0, :type :invoke, :f :append, :key \"<k&\\\">\", :value \"</text>&\x01\xff é\"}\n"
-      "{:process 0, :type :ok, :f :append, :key \"<k&\\\">\", :value \"</text>&\x01\xff é\"}\n"
+      "{:process 0, :type :invoke, :f :append, :key \"<k&\\\">\", :value \"</text>&\x01 é\"}\n"
+      "{:process 0, :type :ok, :f :append, :key \"<k&\\\">\", :value \"</text>&\x01 é\"}\n"
       "{:process 1, :type :invoke, :f :get, :key \"<k&\\\">\", :value nil}\n"
       "{:process 1, :type :ok, :f :get, :key \"<k&\\\">\", :value \"<script>\"}\n",
       "h.edn");
@@ -162,7 +162,7 @@ TEST_CASE("history picture: what a history says cannot break out of the picture"
   const std::string picture = to_svg(picture_of(history.value(), options));
   CHECK(is_well_formed(picture));
   CHECK(count(picture, "<script") == 0);
-  CHECK(count(picture, "&lt;/text&gt;&amp;\xef\xbf\xbd\xef\xbf\xbd é") >= 1);
+  CHECK(count(picture, "&lt;/text&gt;&amp;\xef\xbf\xbd é") >= 1);
 }
 
 TEST_CASE("history picture: of a long history what is around the first misfit is drawn") {
