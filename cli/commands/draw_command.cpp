@@ -6,6 +6,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/output/output_file.h"
+#include "cli/output/picture_file.h"
 #include "cli/output/run_text.h"
 #include "cli/shared/common.h"
 #include "core/base/error_text.h"
@@ -30,7 +31,6 @@ struct Plan {
   ui::Theme theme = ui::Theme::light;
   float width = 1200, height = 800;
   float scale = 2;
-  bool png = false;
   bool is_sequence = false;
   bool is_text = false;     // Mermaid or Markdown
   std::int64_t frames = 0;  // 0: one picture
@@ -75,9 +75,10 @@ Result<Plan> plan_of(const DrawOptions& options) {
   }
   // A picture that is told its size has that many pixels.
   plan.scale = options.size.empty() ? 2.f : 1.f;
-  plan.png = options.out.ends_with(".png");
+  const std::string extension = extension_of(options.out);
+  const bool is_picture = extension == ".svg" || extension == ".png" || options.out == "-";
   plan.is_sequence = options.what == "sequence";
-  plan.is_text = options.out.ends_with(".mmd") || options.out.ends_with(".md");
+  plan.is_text = extension == ".mmd" || extension == ".md";
   if (!plan.is_sequence && (plan.is_text || !options.property.empty()))
     return Error{(plan.is_text ? "-o " + options.out : "--property") +
                  ": requires --what sequence"};
@@ -85,10 +86,9 @@ Result<Plan> plan_of(const DrawOptions& options) {
     return Error{"--every-message: requires --what sequence"};
   if (plan.is_sequence && !options.frames.empty())
     return Error{"--frames cannot be combined with --what sequence"};
-  if (plan.is_sequence && !plan.png && !plan.is_text && !options.out.ends_with(".svg") &&
-      options.out != "-")
+  if (plan.is_sequence && !is_picture && !plan.is_text)
     return Error{"-o " + options.out + ": expected a name that ends in .svg, .png, .mmd or .md"};
-  if (!plan.png && !plan.is_text && !options.out.ends_with(".svg") && options.out != "-")
+  if (!is_picture && !plan.is_text)
     return Error{"-o " + options.out + ": expected a name that ends in .svg or .png, or - for SVG"};
   if (!options.frames.empty()) {
     const auto frames = parse_integer(options.frames, 2, frames_max);
@@ -99,13 +99,6 @@ Result<Plan> plan_of(const DrawOptions& options) {
     plan.frames = frames.value();
   }
   return plan;
-}
-
-Result<std::string> bytes_of(const picture::Picture& drawn, const Plan& plan) {
-  if (!plan.png) return picture::to_svg(drawn);
-  const auto pixels = picture::paint(drawn, picture::paintable_scale(drawn, plan.scale));
-  if (!pixels) return pixels.failure();
-  return picture::to_png(pixels.value());
 }
 
 // To the moment asked for (-1: where the link looked, or the end), which may be millions of steps
@@ -133,11 +126,6 @@ Status go_to(Timeline& timeline, Time at_us, const std::optional<ShareLink>& lin
   return Done{};
 }
 
-// An SVG is set by who shows it.
-void note_missing_letters(const Plan& plan) {
-  if (plan.png && !picture::missing_letters().empty()) note(picture::missing_letters());
-}
-
 // "run.png" is "run-0007.png" as the seventh.
 std::string frame_name(const std::string& out, std::int64_t number) {
   std::string digits = std::to_string(number);
@@ -151,19 +139,18 @@ int draw_frames(ui::Workspace& window, const Plan& plan, const std::string& out)
   for (std::int64_t i = 0; i < plan.frames; ++i) {
     window.jump_to_time(end_us / (plan.frames - 1) * i);
     window.refresh();
-    const auto bytes = bytes_of(ui::run_picture(window, plan.part, plan.width, plan.height), plan);
-    if (!bytes) return refuse(bytes.error());
+    const picture::Picture drawn = ui::run_picture(window, plan.part, plan.width, plan.height);
     OutputFile file;
     Status written = file.open("-o", frame_name(out, i + 1));
-    if (written) written = file.save(bytes.value());
+    if (written) written = save_picture(file, out, drawn, plan.scale);
     if (!written) return refuse(written.error());
   }
-  note_missing_letters(plan);
+  note_missing_letters(out);
   return as_expected;
 }
 
-Result<std::string> sequence_bytes(ui::Workspace& window, const Plan& plan,
-                                   const DrawOptions& options) {
+Status save_sequence(OutputFile& file, ui::Workspace& window, const Plan& plan,
+                     const DrawOptions& options) {
   const std::string& property = window.sequence.property = snake_case(options.property);
   window.sequence.shows_every_message = options.every_message;
   const Explanation explanation = ui::explanation_of(window);
@@ -175,10 +162,14 @@ Result<std::string> sequence_bytes(ui::Workspace& window, const Plan& plan,
     return Error{"--property " + options.property + ": the run does not violate it" +
                  (violated.empty() ? "" : "; " + expected_names(property, violated))};
   }
-  if (options.out.ends_with(".mmd")) return mermaid_text(explanation);
-  if (!plan.is_text) return bytes_of(ui::sequence_picture(window, explanation, plan.width), plan);
+  if (!plan.is_text) {
+    return save_picture(file, options.out, ui::sequence_picture(window, explanation, plan.width),
+                        plan.scale);
+  }
+  if (extension_of(options.out) == ".mmd") return file.save_or_print(mermaid_text(explanation));
   const Result<std::string> link = link_to(window.scenario);
-  return markdown_text(explanation, window.scenario.title, link ? options.page + link.value() : "");
+  return file.save_or_print(
+      markdown_text(explanation, window.scenario.title, link ? options.page + link.value() : ""));
 }
 
 }  // namespace
@@ -207,14 +198,14 @@ int draw_command(const DrawOptions& options) {
   window.refresh();
   if (plan.value().frames > 0) return draw_frames(window, plan.value(), options.out);
   const Plan& how = plan.value();
-  const Result<std::string> bytes =
-      how.is_sequence ? sequence_bytes(window, how, options)
-                      : bytes_of(ui::run_picture(window, how.part, how.width, how.height), how);
-  if (!bytes) return refuse(bytes.error());
-  note_missing_letters(plan.value());
-  // Pixels are nothing to print.
-  const Status written = how.png ? file.save(bytes.value()) : file.save_or_print(bytes.value());
-  return written ? as_expected : refuse(written.error());
+  const Status written =
+      how.is_sequence
+          ? save_sequence(file, window, how, options)
+          : save_picture(file, options.out,
+                         ui::run_picture(window, how.part, how.width, how.height), how.scale);
+  if (!written) return refuse(written.error());
+  note_missing_letters(options.out);
+  return as_expected;
 }
 
 void add_draw_command(Commands& commands) {

@@ -6,6 +6,7 @@
 #include "cli/commands/history_folder.h"
 #include "cli/output/line_wrap.h"
 #include "cli/output/output_file.h"
+#include "cli/output/picture_file.h"
 #include "cli/shared/common.h"
 #include "cli/shared/memory.h"
 #include "cli/shared/protected_files.h"
@@ -105,7 +106,14 @@ Result<JudgedHistory> judged_of(const std::string& what, const JudgeQuestion& qu
   return judge_run(source.value().scenario, question);
 }
 
-Result<std::string> picture_of(const JudgedHistory& judged) {
+// A name without an extension, such as - or /dev/stdout, gets SVG.
+Status check_picture_name(const std::string& path) {
+  const std::string extension = extension_of(path);
+  if (extension.empty() || extension == ".svg" || extension == ".png") return Done{};
+  return Error{"--picture " + path + ": expected a name that ends in .svg or .png, or - for SVG"};
+}
+
+Status write_history_picture(const JudgedHistory& judged, const std::string& path) {
   if (!judged.history)
     return Error{"--picture supports only linearizability checks; this history's model is " +
                  judged.model};
@@ -117,12 +125,20 @@ Result<std::string> picture_of(const JudgedHistory& judged) {
   options.faults = check::fault_bands(judged.faults);
   picture::use_system_fonts();
   const ui::PictureContext context(ui::Theme::light);
-  return picture::to_svg(ui::history_picture(*judged.history, judged.judgement, options));
+  const picture::Picture drawn = ui::history_picture(*judged.history, judged.judgement, options);
+  constexpr float png_scale = 2;
+  OutputFile file;
+  Status written = file.open("--picture", path);
+  if (written) written = save_picture(file, path, drawn, png_scale);
+  if (written) note_missing_letters(path);
+  return written;
 }
 
 int judge_command(const JudgeOptions& options) {
   JudgeQuestion question = options.question;
   if (const Status known = check_model(question.model); !known) return refuse(known.error());
+  if (const Status named = check_picture_name(options.picture); !named)
+    return refuse(named.error());
   question.limits.bytes_max = options.memory.value_or(std::int64_t{2} << 30);
   if (options.memory) keep_to_memory(*options.memory, true, std::int64_t{150} << 20);
   const Result<JudgedHistory> found = judged_of(options.what, question, options.picture);
@@ -131,14 +147,9 @@ int judge_command(const JudgeOptions& options) {
   const int exit_status =
       judged.ruling == check::Ruling::linearizable ? as_expected : not_as_expected;
   if (!options.picture.empty()) {
-    const Result<std::string> picture = picture_of(judged);
-    if (!picture) return refuse(picture.error());
-    if (options.picture == "-") {
-      print(picture.value());
-      return exit_status;
-    }
-    const Status written = write_whole_file("--picture", options.picture, picture.value());
+    const Status written = write_history_picture(judged, options.picture);
     if (!written) return refuse(written.error());
+    if (options.picture == "-") return exit_status;
   }
   if (options.json) {
     print(judged_json(judged));
@@ -183,8 +194,9 @@ void add_judge_command(Commands& commands) {
   command.number("--states", 1, 1'000'000'000'000, options.question.limits.configurations_max,
                  "Stop after N search states [default: 50000000]");
   command.search_memory(options.memory);
-  command.text("--picture", "FILE", options.picture,
-               "Draw the history to FILE as SVG (- for standard output)");
+  command.text(
+      "--picture", "FILE", options.picture,
+      "Draw the history to FILE, which ends in .svg or .png (- for SVG on standard output)");
   command.json(options.json);
   command.help(
       {"A history lists the operations that clients invoked and the results that they received. "

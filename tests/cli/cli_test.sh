@@ -218,6 +218,14 @@ prints "  line 7, process 2: read 3"
 prints "The value 3, written by process 0 (line 1), is stale: process 2 read the newer value 4 (line 5) before process 2's read (line 7) began."
 prints "the value at that point could only be 4."
 grep -q 'data-operation="3"' "$work/history.svg" || fail "judge --picture"
+for name in history.png history.PNG; do
+  expect 1 judge "$work/history.log" --picture "$work/$name"
+  [ "$(head -c 4 "$work/$name" | tail -c 3)" = PNG ] || fail "judge --picture $name wrote no PNG"
+done
+expect 2 judge "$work/history.log" --picture "$work/history.jpg"
+notes 'expected a name that ends in .svg or .png'
+expect 0 draw lamport --size 200x150 -o "$work/upper.PNG"
+[ "$(head -c 4 "$work/upper.PNG" | tail -c 3)" = PNG ] || fail "draw -o upper.PNG wrote no PNG"
 expect 1 judge "$work/history.log" --order
 prints "     2  line 3, process 1: cas 3 to 4"
 expect 1 judge "$work/history.log" --json

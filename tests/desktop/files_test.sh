@@ -20,6 +20,8 @@ expect 2 lamport --mirror --scale large
 notes --scale
 expect 2 lamport --screenshot
 notes --screenshot
+expect 2 lamport --screenshot "$work/window.svg"
+notes "ends in .png"
 expect 2 --no-such-option
 notes --no-such-option
 expect 0 --do theme:light lamport --size=300x300 --mirror

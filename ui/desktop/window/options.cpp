@@ -2,8 +2,10 @@
 
 #include <CLI/CLI.hpp>
 #include <cstdio>
+#include <filesystem>
 
 #include "core/base/platform/platform.h"
+#include "core/base/spelling.h"
 
 namespace netsplit::ui {
 
@@ -89,6 +91,9 @@ Result<Options> read_options(int argc, char** argv) {
        options.width < 200 || options.height < 200 || options.width > 8192 ||
        options.height > 8192))
     return Error{"--size takes WIDTHxHEIGHT, such as 1440x900, from 200 to 8192"};
+  const std::string extension = std::filesystem::path(options.screenshot).extension().string();
+  if (!extension.empty() && lower_case(extension) != ".png")
+    return Error{"--screenshot writes PNG, so it takes a name that ends in .png"};
   if (app.count("--finding") > 0 && options.finding.empty())
     return Error{"--finding takes a file or a share link"};
   if (!options.finding.empty() && options.what.empty())
