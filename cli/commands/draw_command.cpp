@@ -11,6 +11,7 @@
 #include "cli/shared/common.h"
 #include "core/base/error_text.h"
 #include "core/base/names.h"
+#include "core/library/challenge/handout.h"
 #include "core/report/explanation_text.h"
 #include "core/report/picture/system_fonts.h"
 #include "core/scenario/registry.h"
@@ -167,7 +168,7 @@ Status save_sequence(OutputFile& file, ui::Workspace& window, const Plan& plan,
                         plan.scale);
   }
   if (extension_of(options.out) == ".mmd") return file.save_or_print(mermaid_text(explanation));
-  const Result<std::string> link = link_to(window.scenario);
+  const Result<std::string> link = link_to(challenge::without_solution(window.scenario));
   return file.save_or_print(
       markdown_text(explanation, window.scenario.title, link ? options.page + link.value() : ""));
 }

@@ -7,6 +7,8 @@
 #include "cli/output/line_wrap.h"
 #include "cli/shared/common.h"
 #include "core/base/hash.h"
+#include "core/library/challenge/handout.h"
+#include "core/library/challenge/rules.h"
 #include "core/library/library.h"
 #include "core/library/search.h"
 #include "core/library/share_link_check.h"
@@ -37,6 +39,7 @@ struct LinkOptions {
   std::string what;
   std::string page;
   bool no_run = false;
+  bool with_solution = false;
 };
 
 std::string indented(const std::string& text) {
@@ -223,12 +226,36 @@ int show_command(const ShowOptions& options) {
   return as_expected;
 }
 
+// Also says what the students can still find out. Requires: the scenario has a challenge.
+Result<Scenario> handout_of(const Scenario& scenario, const std::string& what) {
+  const Scenario handout = challenge::without_solution(scenario);
+  const Scenario as_set = challenge::as_it_was_set(scenario);
+  const Status playable = challenge::validate(challenge::as_it_was_set(handout));
+  if (!playable && challenge::validate(as_set)) {
+    return Error{what.substr(0, 80) + ": the problem is invalid without its solutions: " +
+                 playable.error() + "; correct the script, or pass --with-solution"};
+  }
+  if (const Scenario* built_in = find_scenario(scenario.id); built_in && built_in->challenge) {
+    note("the link opens the built-in challenge " + scenario.id +
+         ", whose solution anybody can look up; for homework, link a copy with another id");
+  } else if (handout != scenario) {
+    note("the link has the hints, but no solution; --with-solution includes it");
+  }
+  if (as_set != scenario) note("the link includes the attempt that is saved with the challenge");
+  return handout;
+}
+
 int link_command(const LinkOptions& options) {
   const Result<Source> source =
       options.no_run ? open_source_unverified(options.what) : open_source(options.what);
   if (!source) return refuse(source.error());
   ShareLink link = source.value().link.value_or(ShareLink{});
   link.scenario = source.value().scenario;
+  if (link.scenario.challenge && !options.with_solution) {
+    Result<Scenario> handout = handout_of(link.scenario, options.what);
+    if (!handout) return refuse(handout.error());
+    link.scenario = std::move(handout).value();
+  }
   if (!options.no_run) {
     const Result<HeadlessRun> ran = run_headless(link.scenario, {}, 1);
     if (!ran) return refuse(ran.error());
@@ -298,10 +325,14 @@ void add_link_command(Commands& commands) {
   command.text("--page", "URL", options.page,
                "Prefix the link with the address at which the web app is served");
   command.flag("--no-run", options.no_run, "Do not run the scenario, and omit the trace hash");
+  command.flag("--with-solution", options.with_solution,
+               "Keep the solutions of a challenge or an interview problem, its tempting answers, "
+               "and the texts that follow a success");
   command.memory_limit();
   command.help(
       {"The link includes the run's trace hash, so that a replay can verify that it "
-       "reproduces the same run.",
+       "reproduces the same run. The link of a challenge or an interview problem is meant for "
+       "students, and contains no solution.",
        {{"Make a link that opens in a locally served lab",
          {"netsplit link lock-gc-pause --page http://127.0.0.1:8080/"}}},
        {{as_expected, "The link was printed"},

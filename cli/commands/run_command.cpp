@@ -18,6 +18,7 @@
 #include "core/base/names.h"
 #include "core/base/platform/files.h"
 #include "core/base/printable_text.h"
+#include "core/library/challenge/handout.h"
 #include "core/library/library.h"
 #include "core/library/share_link_check.h"
 #include "core/scenario/lessons/lesson_reader.h"
@@ -126,7 +127,7 @@ int run_one(const RunOptions& options) {
 
   const Session& session = *ran.value().session;
   ShareLink link = source.value().link.value_or(ShareLink{});
-  link.scenario = scenario;
+  link.scenario = challenge::without_solution(scenario);
   add_run_hash(link, session);
   const Result<std::string> text = encode_share_link(link);
   const std::optional<Comparison> compared = comparison(source.value(), options, session);

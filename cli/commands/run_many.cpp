@@ -22,6 +22,7 @@
 #include "core/base/names.h"
 #include "core/base/platform/files.h"
 #include "core/base/time.h"
+#include "core/library/challenge/handout.h"
 #include "core/library/library.h"
 #include "core/report/run_report.h"
 #include "core/run/property_text.h"
@@ -108,7 +109,7 @@ void explain(const Scenario& scenario, const HeadlessRun& run, const std::string
   }
   test.details += "\nTo reproduce:\n" + command + "\n";
   ShareLink link;
-  link.scenario = scenario;
+  link.scenario = challenge::without_solution(scenario);
   const Result<std::string> text = encode_share_link(link);
   if (text) test.details += "Share link:\n" + text.value() + "\n";
 }

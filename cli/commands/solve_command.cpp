@@ -7,6 +7,7 @@
 #include "cli/shared/common.h"
 #include "core/base/names.h"
 #include "core/library/challenge/answer.h"
+#include "core/library/challenge/interview_mistakes.h"
 #include "core/library/challenge/solver.h"
 #include "core/report/run_report.h"
 #include "core/scenario/meters.h"
@@ -202,6 +203,13 @@ Solved solve_interview(const Scenario& reference, std::size_t samples) {
       add("sampled", answer.steps, std::nullopt);
   }
   if (!solved.is_sound) solved.verdict = "an answer has an unexpected outcome";
+  const std::vector<std::string> mistakes = challenge::step_mistakes(problem);
+  if (mistakes.empty()) return solved;
+  std::string listed_mistakes;
+  for (const std::string& mistake : mistakes) listed_mistakes += "✗ " + mistake + "\n";
+  solved.verdict = "some steps cannot work as they are written";
+  solved.details = listed_mistakes + "\n" + solved.details;
+  solved.is_sound = false;
   return solved;
 }
 
@@ -267,7 +275,9 @@ void add_solve_command(Commands& commands) {
        {{"Find par, the best known score, for a built-in challenge",
          {"netsplit solve break-lock"}}},
        {{as_expected, "The challenge has a solution, or is shown to be impossible"},
-        {not_as_expected, "No solution was found, or the challenge is solved from the start"},
+        {not_as_expected,
+         "No solution was found, the challenge is solved from the start, or a step of an interview "
+         "problem cannot work"},
         {bad_input, bad_input_help}}});
 }
 

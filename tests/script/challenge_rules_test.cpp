@@ -3,6 +3,7 @@
 
 #include "core/library/challenge/editable_code.h"
 #include "core/library/challenge/from_run.h"
+#include "core/library/challenge/handout.h"
 #include "core/library/challenge/solver.h"
 #include "core/library/share_link.h"
 #include "core/scenario/json_reader.h"

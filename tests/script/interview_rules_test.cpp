@@ -4,6 +4,8 @@
 #include <string>
 
 #include "core/library/challenge/answer.h"
+#include "core/library/challenge/handout.h"
+#include "core/library/challenge/interview_mistakes.h"
 #include "core/library/share_link.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
@@ -189,6 +191,82 @@ TEST_CASE("interview: a mistake in a problem's file is named") {
   CHECK(error_after(R"("one_rider":)", R"("one_ride":)").contains("expected a sentence"));
   CHECK(error_after(R"("seed":)", R"("fault_model":{"loss":true},"seed":)").contains("design()"));
   CHECK(error_after("in Redis for {}", "in Redis").contains("expected {} in \"text\""));
+}
+
+TEST_CASE("interview: a repeated id is named, with both of its places") {
+  CHECK(error_after(R"("id":"read")", R"("id":"lock")").contains("the id \"lock\" is used twice"));
+  CHECK(error_after(R"("id":"read")", R"("id":"request")").contains("and in challenge.lanes[0]"));
+  CHECK(error_after(R"("id":"read")", R"("id":"read:all")").contains("only lower-case letters"));
+  Interview problem = experiment("rate-limiter").challenge->interview;
+  problem.steps[1].options[1].id = problem.steps[1].options[0].id;
+  CHECK(challenge::check_distinct_ids(problem).error() ==
+        "challenge.steps[1].options[1]: the id \"plain\" is used twice, here and in "
+        "challenge.steps[1].options[0]; expected a different id");
+  problem.lanes.push_back(problem.lanes.front());
+  CHECK(challenge::check_distinct_ids(problem).error().starts_with("challenge.lanes[1]: the id"));
+}
+
+TEST_CASE("interview: a step that cannot work is named, and its dependants are not") {
+  Interview problem;
+  problem.lanes = {{"main", "", ""}, {"other", "", ""}};
+  for (const char* id : {"a", "b", "c"})
+    problem.steps.push_back({id, id, id, {StepOption{}}, {"main"}, 1, "", ""});
+  InterviewStep& a = problem.steps[0];
+  InterviewStep& b = problem.steps[1];
+  problem.steps[2].options[0].after = {"a"};
+  REQUIRE(challenge::step_mistakes(problem).empty());
+  std::string expected;
+  std::size_t count = 1;
+  SUBCASE("a cycle") {
+    a.options[0].after = {"b"};
+    b.options[0].after = {"a"};
+    expected = R"(a cycle, so none of these steps can come first: "a" after "b" after "a")";
+    count = 2;
+  }
+  SUBCASE("after itself") {
+    a.options[0].after = {"a"};
+    expected = R"("a" after "a")";
+  }
+  SUBCASE("after a step of another lane") {
+    a.options[0].after = {"b"};
+    b.lanes = {"other"};
+    expected = R"(a: "after" names no step that the lane "main" offers)";
+  }
+  SUBCASE("closes a step without a block") {
+    b.closes = "a";
+    expected = R"(b: "closes" names "a", which opens no block)";
+  }
+  SUBCASE("closed only in another lane") {
+    a.options[0].close = "});";
+    b.closes = "a";
+    b.lanes = {"other"};
+    expected = R"(a: no step of the lane "main" closes its block)";
+    count = 2;
+  }
+  SUBCASE("undoes itself") {
+    b.undoes = "b";
+    expected = "names the step itself";
+  }
+  SUBCASE("undoes a step of another lane") {
+    b.undoes = "a";
+    b.lanes = {"other"};
+    expected = "none of the step's lanes offers";
+  }
+  const std::vector<std::string> mistakes = challenge::step_mistakes(problem);
+  REQUIRE(mistakes.size() == count);
+  CHECK_MESSAGE(mistakes.front().contains(expected), mistakes.front());
+}
+
+TEST_CASE("interview: no built-in problem has such a step, and a copy is valid without solutions") {
+  for (const Scenario& listed : interview_problems()) {
+    CAPTURE(listed.id);
+    Scenario copy = *find_scenario(listed.id);
+    for (const std::string& mistake : challenge::step_mistakes(copy.challenge->interview))
+      FAIL_CHECK(mistake);
+    CHECK(challenge::without_solution(copy) == copy);
+    copy.id = "mine";
+    CHECK(challenge::validate(challenge::without_solution(copy)).ok());
+  }
 }
 
 }  // namespace netsplit::test::interview_rules_test

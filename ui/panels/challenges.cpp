@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/library/challenge/from_run.h"
+#include "core/library/challenge/handout.h"
 #include "ui/text/strings.h"
 
 namespace netsplit::ui {

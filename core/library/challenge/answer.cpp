@@ -8,6 +8,8 @@
 #include <utility>
 
 #include "core/base/error_text.h"
+#include "core/base/lists.h"
+#include "core/library/challenge/interview_mistakes.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
 
@@ -219,9 +221,12 @@ std::optional<Error> undefined_name(const Scenario& reference) {
   const auto check = [&](const std::string& place, const std::vector<std::string>& names,
                          const std::vector<std::string>& known) {
     for (const std::string& name : names) {
-      if (!error && std::count(known.begin(), known.end(), name) != 1)
-        error = Error{place + ": " + in_quotes(name) + " is unknown, or is defined twice; " +
-                      expected_names(name, known)};
+      if (error || contains(known, name)) continue;
+      // A step without options has one with an empty id, which is nothing to suggest.
+      std::vector<std::string> suggested = known;
+      std::erase_if(suggested, [](const std::string& one) { return one.ends_with(':'); });
+      error =
+          Error{place + ": " + in_quotes(name) + " is unknown; " + expected_names(name, suggested)};
     }
   };
   lanes.reserve(problem.lanes.size());
@@ -233,7 +238,6 @@ std::optional<Error> undefined_name(const Scenario& reference) {
   all.insert(all.end(), steps.begin(), steps.end());
   const std::vector<std::string> choices = all;
   all.insert(all.end(), lanes.begin(), lanes.end());
-  check("challenge", all, all);
   for (const InterviewStep& step : problem.steps) {
     const std::string place = "challenge.steps: " + step.id;
     check(place, step.lanes, lanes);
@@ -242,7 +246,7 @@ std::optional<Error> undefined_name(const Scenario& reference) {
     }
     for (const StepOption& option : step.options) {
       check(place, option.after, choices);
-      if (!option.close.empty() && closer_of(problem, step) == nullptr)
+      if (!error && !option.close.empty() && closer_of(problem, step) == nullptr)
         return Error{place + ": expected another step with \"closes\": " + in_quotes(step.id)};
     }
   }
@@ -464,10 +468,18 @@ Status validate_interview(const Scenario& reference) {
         "the "
         "network, from its script; move those keys into the options of design()"};
   }
+  const Interview& problem = reference.challenge->interview;
+  if (Status distinct = check_distinct_ids(problem); !distinct) return distinct;
   if (const std::optional<Error> error = undefined_name(reference)) return *error;
-  for (std::size_t i = 0; i < reference.challenge->interview.rounds.size(); ++i) {
-    if (const Status valid = validate_round(reference, i + 1); !valid)
-      return Error{"challenge.rounds[" + std::to_string(i) + "]: " + valid.error_phrase()};
+  for (std::size_t i = 0; i < problem.rounds.size(); ++i) {
+    const Status valid = validate_round(reference, i + 1);
+    if (valid) continue;
+    // A solution whose order makes no sense may only be the symptom of a mistake in the steps.
+    const auto solution = placed_steps(problem, {i + 1, problem.rounds[i].solution});
+    const std::vector<std::string> mistakes = step_mistakes(problem);
+    if (solution && !order_problem(problem, solution.value()).why.empty() && !mistakes.empty())
+      return Error{mistakes.front()};
+    return Error{"challenge.rounds[" + std::to_string(i) + "]: " + valid.error_phrase()};
   }
   return Done{};
 }

@@ -179,11 +179,4 @@ Result<Scenario> challenge_from_run(const Scenario& run, ChallengeKind kind, std
   return made;
 }
 
-Scenario without_solution(Scenario scenario) {
-  Challenge challenge = *scenario.challenge;
-  challenge.solution.reset();
-  scenario.challenge = share_challenge(std::move(challenge));
-  return scenario;
-}
-
 }  // namespace netsplit::challenge

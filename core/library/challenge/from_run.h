@@ -14,7 +14,4 @@ namespace netsplit::challenge {
 Result<Scenario> challenge_from_run(const Scenario& run, ChallengeKind kind, std::string goal,
                                     const std::string& property = {});
 
-// The challenge to hand out.
-Scenario without_solution(Scenario scenario);
-
 }  // namespace netsplit::challenge
