@@ -7,10 +7,10 @@
 #include "cli/output/line_wrap.h"
 #include "cli/shared/common.h"
 #include "core/base/hash.h"
+#include "core/library/catalogue_search.h"
 #include "core/library/challenge/handout.h"
 #include "core/library/challenge/rules.h"
 #include "core/library/library.h"
-#include "core/library/search.h"
 #include "core/library/share_link_check.h"
 #include "core/report/coverage_page.h"
 #include "core/report/run_report.h"
@@ -114,23 +114,38 @@ std::string expectations_text(const Scenario& scenario, const Session& session) 
   return text;
 }
 
-// The best first, each with its protocol.
+// What follows a hit's title: an experiment's protocol, or else the kind of hit. The essay and the
+// templates have no id to run, so the text says how to open them.
+std::string about_hit(const CatalogueHit& hit) {
+  if (hit.kind == HitKind::experiment || hit.kind == HitKind::variant) {
+    const ProtocolEntry* protocol = find_protocol(hit.scenario->setup.protocol);
+    return protocol != nullptr ? protocol->info->title : "JavaScript";
+  }
+  const std::string label(hit.label);
+  if (hit.kind == HitKind::essay)
+    return label + ": essay/" + (hit.id.empty() ? "" : "#" + hit.id) + " in the web app";
+  if (hit.kind != HitKind::design_template) return label;
+  if (hit.id == "lesson") return label + " in the web app's code editor";
+  return label + ": netsplit new mine.js" + (hit.id == "new" ? "" : " --from " + hit.id);
+}
+
+// The best match is listed first.
 int list_found(const std::vector<std::string>& words, bool ids_only) {
   std::string query;
   for (const std::string& word : words) query += (query.empty() ? "" : " ") + word;
-  const std::vector<SearchHit> hits = search_library(query);
+  std::vector<CatalogueHit> hits = search_built_in(query, search_library(query));
+  if (ids_only) std::erase_if(hits, [](const CatalogueHit& hit) { return !hit.scenario; });
   if (hits.empty()) {
     return refuse("no scenario matches \"" + query +
                   "\"; \"netsplit list\" without arguments lists all scenarios");
   }
+  const auto id_of = [](const CatalogueHit& hit) { return hit.scenario ? hit.id : "-"; };
   std::size_t id_columns = 0;
-  for (const SearchHit& hit : hits) id_columns = std::max(id_columns, columns_of(hit.scenario->id));
-  for (const SearchHit& hit : hits) {
-    const Scenario& found = *hit.scenario;
-    const ProtocolEntry* protocol = find_protocol(found.setup.protocol);
-    print(ids_only ? found.id + "\n"
-                   : pad_right(found.id, id_columns) + "  " + found.title + " (" +
-                         (protocol != nullptr ? protocol->info->title : "JavaScript") + ")\n");
+  for (const CatalogueHit& hit : hits) id_columns = std::max(id_columns, columns_of(id_of(hit)));
+  for (const CatalogueHit& hit : hits) {
+    print(ids_only ? hit.id + "\n"
+                   : pad_right(id_of(hit), id_columns) + "  " + hit.title + " (" + about_hit(hit) +
+                         ")\n");
   }
   return as_expected;
 }
@@ -289,8 +304,9 @@ void add_list_command(Commands& commands) {
   Command& command = commands.add("list", "List or search the built-in scenarios");
   ListOptions& options = command.runs(list_command);
   command.list("words", "WORD", options.words,
-               "Search for a topic, a protocol or an author; the best match is listed first");
-  command.flag("--ids", options.ids_only, "Print only the ids, one per line");
+               "Search the experiments, playgrounds, challenges, interview problems and templates "
+               "for a topic, a protocol or an author; the best match is listed first");
+  command.flag("--ids", options.ids_only, "Print only the scenarios' ids, one per line");
   command.flag("--challenges", options.challenges, "List the challenges instead");
   command.flag("--playgrounds", options.playgrounds, "List the playgrounds instead");
   command.exclude("--challenges", {"words"});

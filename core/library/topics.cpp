@@ -66,6 +66,8 @@ constexpr Topic all_topics[] = {
     {"Leader election", "leader, split vote, term, epoch",
      "raft-election raft-split-vote raft-disruptive raft-pre-vote raft-vote-twice "
      "raft-stale-candidate raft-election-restriction raft-partial-* lock-epoch"},
+    {"Log repair", "log matching, consistency check, conflicting entries, nextIndex",
+     "raft-partition raft-replication raft-figure-8 multi-paxos-filled"},
     {"Leadership transfer", "changing the leader, handover, TimeoutNow",
      "raft-hand-over raft-leader-leaves"},
     {"Stepping down", "CheckQuorum, check quorum, step down",

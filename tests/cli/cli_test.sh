@@ -369,6 +369,12 @@ refuses "\"netsplit show\" does not take \"x\"; \"netsplit show --help\" shows w
 refuses 'no scenario matches "xylophone"; "netsplit list" without arguments lists all scenarios' list xylophone
 expect 0 list split brain --ids
 [ "$(head -1 "$work/out")" = partition-split-brain ] || fail "a topic finds $(head -1 "$work/out") first"
+# The search covers everything that the window's search finds.
+for found in ticketmaster=seat-booking uber=ride-dispatch 'log repair=raft-partition' 'charge carol=break-double-charge' \
+  'first protocol=(Template' 'primer=(Essay'; do
+  expect 0 list "${found%=*}"
+  prints "${found#*=}"
+done
 refuses "\"netsplit run\" needs a scenario (its id, a file or a link), or --all" run
 refuses "there is no scenario and no file \"lock-gc-pase\"; did you mean \"lock-gc-pause\"?" run lock-gc-pase
 refuses "$work: this is a folder; expected a file" show "$work"

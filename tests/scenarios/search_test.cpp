@@ -21,6 +21,7 @@ std::string first_for(std::string_view query) {
 
 TEST_CASE("search: what people call it leads to where it begins") {
   CHECK(first_for("raft") == "raft-election");
+  CHECK(first_for("log repair") == "raft-partition");
   CHECK(first_for("2pc") == "2pc-commit");
   CHECK(first_for("two generals") == "two-generals");
   CHECK(first_for("gossip") == "gossip");

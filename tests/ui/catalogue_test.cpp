@@ -8,12 +8,12 @@
 #include <tuple>
 #include <vector>
 
+#include "core/library/catalogue_topics.h"
 #include "core/library/course.h"
 #include "core/library/library.h"
 #include "core/library/topics.h"
 #include "core/scenario/registry.h"
 #include "tests/ui/harness.h"
-#include "ui/screens/catalogue/catalogue_topics.h"
 #include "ui/workspace/saved_session.h"
 #include "ui/workspace/workspace.h"
 

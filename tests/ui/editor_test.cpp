@@ -2,9 +2,9 @@
 #include <doctest/doctest.h>
 
 #include "core/base/spelling.h"
+#include "core/library/fuzzy_match.h"
 #include "core/scenario/scenario.h"
 #include "tests/ui/harness.h"
-#include "ui/panels/fuzzy_match.h"
 
 namespace netsplit::ui::editor_test {
 namespace {

@@ -5,9 +5,9 @@
 #include <cmath>
 #include <functional>
 
+#include "core/library/fuzzy_match.h"
 #include "core/library/library.h"
 #include "core/library/search.h"
-#include "ui/panels/fuzzy_match.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"

@@ -8,6 +8,7 @@
 
 #include "core/base/inspect.h"
 #include "core/base/phrase.h"
+#include "core/base/translatable.h"
 #include "core/library/glossary.h"
 #include "core/scenario/scenario.h"
 
@@ -18,9 +19,6 @@ namespace netsplit::ui {
 // it in ui/text/german/phrases.json.
 std::string_view t(const char* english);
 std::string t(const char* english, std::vector<Phrase> arguments);
-
-// Marks a literal that is stored in a table and passed to t() later.
-constexpr const char* translatable(const char* english) { return english; }
 
 // A text of the scenario; its own experiment's translation comes first. Valid as long as `text`.
 std::string_view translated(const Scenario& scenario, std::string_view text);

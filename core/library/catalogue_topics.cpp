@@ -1,15 +1,15 @@
-#include "ui/screens/catalogue/catalogue_topics.h"
+#include "core/library/catalogue_topics.h"
 
 #include <algorithm>
 #include <optional>
 #include <string_view>
 
+#include "core/base/translatable.h"
 #include "core/library/challenge_map.h"
 #include "core/library/library.h"
 #include "core/library/topics.h"
-#include "ui/text/translation.h"
 
-namespace netsplit::ui {
+namespace netsplit {
 namespace {
 
 struct TopicRule {
@@ -79,4 +79,4 @@ std::span<const CatalogueTopic> catalogue_topics() {
   return all;
 }
 
-}  // namespace netsplit::ui
+}  // namespace netsplit

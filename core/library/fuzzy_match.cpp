@@ -1,10 +1,10 @@
-#include "ui/panels/fuzzy_match.h"
+#include "core/library/fuzzy_match.h"
 
 #include <algorithm>
 
 #include "core/base/spelling.h"
 
-namespace netsplit::ui {
+namespace netsplit {
 
 int match_rank(std::string_view query, std::string_view title, std::string_view kind) {
   const std::string in_title = lower_case(title);
@@ -28,4 +28,4 @@ int match_rank(std::string_view query, std::string_view title, std::string_view 
   return rank;
 }
 
-}  // namespace netsplit::ui
+}  // namespace netsplit
