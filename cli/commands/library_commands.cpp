@@ -245,10 +245,13 @@ int show_command(const ShowOptions& options) {
 Result<Scenario> handout_of(const Scenario& scenario, const std::string& what) {
   const Scenario handout = challenge::without_solution(scenario);
   const Scenario as_set = challenge::as_it_was_set(scenario);
-  const Status playable = challenge::validate(challenge::as_it_was_set(handout));
-  if (!playable && challenge::validate(as_set)) {
-    return Error{what.substr(0, 80) + ": the problem is invalid without its solutions: " +
-                 playable.error() + "; correct the script, or pass --with-solution"};
+  // The script of an interview problem is a template, which must also work without any steps.
+  if (as_set.challenge->kind == ChallengeKind::interview && handout != scenario) {
+    const Status playable = challenge::validate(challenge::as_it_was_set(handout));
+    if (!playable && challenge::validate(as_set)) {
+      return Error{what.substr(0, 80) + ": the problem is invalid without its solutions: " +
+                   playable.error() + "; correct the script, or pass --with-solution"};
+    }
   }
   if (const Scenario* built_in = find_scenario(scenario.id); built_in && built_in->challenge) {
     note("the link opens the built-in challenge " + scenario.id +

@@ -47,6 +47,11 @@ edited built-in.json 'challenge.goal = "Another goal"' >same-id.json
 expect 0 link same-id.json
 has_no_solution "the link to a changed problem with a built-in id"
 
+# shellcheck disable=SC2016  # $& is JavaScript's
+edited mine.json 'file.code = file.code.replace("withinLimit({ parts: { tab } }) {", "$& // with increment")' >needs-steps.json
+expect 2 link needs-steps.json
+notes 'invalid without its solutions'
+
 edited mine.json 'challenge.steps.push(challenge.steps[0])' >repeated.json
 expect 2 solve repeated.json
 notes 'the id "get" is used twice, here and in challenge.steps[0]'

@@ -25,8 +25,9 @@ for words in "verify --runs 50 --regression --out" "verify --runs 50 --junit" "v
   keeps d.js "${words[0]}" d.js "${words[@]:1}" d.js
 done
 echo '{:process 0 :type :invoke :f :write :value 1} {:process 0 :type :ok :f :write :value 1}' >history.edn
-keeps history.edn judge history.edn --picture history.edn
-keeps history.edn judge . --picture history.edn
+ln -s history.edn history.svg
+keeps history.edn judge history.edn --picture history.svg
+keeps history.edn judge . --picture history.svg
 "$netsplit" show break-lock --json >challenge.json
 keeps challenge.json solve challenge.json --out challenge.json
 expect 0 sweep lock-fenced --count 5 --out sweep.jsonl

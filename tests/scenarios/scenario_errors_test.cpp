@@ -44,7 +44,7 @@ TEST_CASE("scenario: what is not JSON is refused with line and column") {
       {"{\"a\": 1,\n  \"b\" 2}",
        "line 2, column 7: not JSON: unexpected number literal; expected ':'"},
       {"{} x", "line 1, column 4: not JSON: invalid literal"},
-      {"{\"a\": \"\xff\"}", "the file is not UTF-8 (line 1 has an invalid byte)"},
+      {"{\"a\": \"\xff\"}", "the file is not UTF-8 (line 1 has an invalid byte); save it as UTF-8"},
       {"[1", "line 1, column 3: not JSON: unexpected end of input; expected ']'"},
       {R"({"seed": 1e999})", "not JSON: number overflow parsing '1e999'"},
   });
