@@ -187,6 +187,29 @@ void Mistakes::warn_at(JSValueConst function, std::string text) {
   machine_.around->warn(at_function(function, std::move(text)));
 }
 
+// A script may use one of these names for a purpose of its own, and then mentions it a second time.
+void Mistakes::find_ignored_members(const Role& role) {
+  const JSValueConst service = role.constructor.get();
+  if (!role.is_own || machine_.field(service, "connect").exists()) return;
+  const SourceTokens& tokens = machine_.source().tokens();
+  const auto is_read = [&](std::string_view name) {
+    for (TokenIndex i = 0; i < tokens.size(); ++i) {
+      const bool is_member = tokens.is(i - 1, {"."}) || tokens.is(i + 1, {",", "}"});
+      if (is_member && tokens[i].text == name) return true;
+    }
+    return false;
+  };
+  for (const char* name :
+       {"options", "choices", "check", "timeouts", "companions", "receive", "views", "card",
+        "signatures", "subjects", "publicState", "reductions"}) {
+    if (!machine_.field(service, name).exists() || is_read(name)) continue;
+    machine_.declaration.warnings.push_back(machine_.source().fault_at_member(
+        role.name, name,
+        "static " + std::string(name) + " has no effect, because " + role.name +
+            " is no part: remove it, or let the class extend Part"));
+  }
+}
+
 void Mistakes::find_in_declaration() {
   std::vector<Fault>& warnings = machine_.declaration.warnings;
   const auto look_at = [&](const Owned& handler) {
@@ -197,6 +220,7 @@ void Mistakes::find_in_declaration() {
                            "ctx.after() instead of yield"));
   };
   for (const Role& role : machine_.roles) {
+    find_ignored_members(role);
     look_at(role.start);
     look_at(role.restart);
     for (const auto* handlers : {&role.messages, &role.timers, &role.requests})

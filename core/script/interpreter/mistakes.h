@@ -55,8 +55,9 @@ class Mistakes {
   bool is_new(std::string key);
   // Reports each warning once, also while the script is loading.
   void warn_once(const Fault& warning);
-  void warn_of_difference(const Fault& warning, bool is_unhandled_failure = false);
+  void warn_of_difference(const Fault& warning);
   Fault at_line(int line, int column, const std::string& text) const;
+  void find_ignored_members(const Role& role);
   void note_lost_identity();
   void note_loss(const Role& role, const PackedValues::Loss& loss);
   void note_equal_contents(JSValueConst a, JSValueConst b);

@@ -138,6 +138,19 @@
     }
   };
 
+  // Only the default fault model reads `crashes`. A part that inherits the value has not stated it.
+  /** @type {(group: Group, model: any) => void} */
+  const check_crashes = ({ name, role }, model) => {
+    const is_stated = !("connect" in role) || Object.hasOwn(role, "crashes");
+    if (!is_stated || role.crashes !== false) return;
+    const crash = model === undefined || (model?.crash ?? model?.others);
+    if (!crash) return;
+    const listed = [crash.nodes ?? name].flat();
+    if (!listed.some((one) => one === role || one === name || one === role.name)) return;
+    native.warn("", "crashes", `static crashes = false has no effect on ${name}, because only ` +
+      "the default fault model of design() reads it: list the other nodes in faultModel.crash.nodes");
+  };
+
   // The value that the option has in the class that introduces it.
   /** @type {(role: any, option: string) => unknown} */
   const default_of = (role, option) => {
@@ -275,6 +288,7 @@
     runtime.network.latency_us = shortest_latency_us(exports.scenario);
     runtime.network.node_named = node_named.bind(null, groups);
     groups.forEach(check_units);
+    for (const group of groups) check_crashes(group, exports.scenario.faultModel);
     rename_namesakes(groups);
     add_parts(groups);
     const exported = Object.entries(exports)

@@ -76,8 +76,9 @@ export const design = (nodes, { longestFault, clockSkew, ...changes } = {}) => {
     role.timeouts.map((/** @type {string} */ name) => microseconds(role.options[name])));
   const maxDuration = duration(longestFault !== undefined ? microseconds(longestFault)
     : Math.max(shortest_fault_bound_us, 2 * Math.max(...timeouts)));
-  const crashing =
-    [...services, ...parts.filter(({ role }) => role.crashes).map(({ name }) => name)];
+  // A service crashes unless it says otherwise. Every part inherits a value.
+  const crashing = [...groups.filter((group) => !parts.includes(group)), ...parts]
+    .filter(({ role }) => role.crashes ?? true).map(({ name }) => name);
   const skew = clockSkew === undefined ? {}
     : { clockStep: { nodes: services, maxDuration: duration(microseconds(clockSkew)) } };
   if (calls.length > 0 && Array.isArray(changes.script) && !changes.script.some(makes_calls)) {
