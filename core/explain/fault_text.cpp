@@ -111,6 +111,65 @@ Phrase server_error_sentence(const CallGraph& graph) {
   return {};
 }
 
+// Where the unhandled failure of a crash comes from. A handler may also have caught a failure in an
+// earlier step, and thrown it again in this one.
+struct FailureOrigin {
+  enum class Kind : std::uint8_t { unknown, failed_call, thrown, after_call };
+  Kind kind = Kind::unknown;
+  std::int64_t line = 0;
+};
+
+FailureOrigin origin_of_failure(const InspectedRun& run, const CallGraph* graph,
+                                const RunStep& crash) {
+  using Kind = FailureOrigin::Kind;
+  // Node.js would exit at the first failure.
+  const auto note = std::find_if(crash.notes.begin(), crash.notes.end(), [](const auto& one) {
+    return one.kind == HandlerNote::Kind::fails;
+  });
+  if (note == crash.notes.end()) return {};
+  if (note->offset != 0) return {Kind::thrown, run.source.line_at(note->offset)};
+  const Exchange* call = crash.cause == no_step ? nullptr : exchange_at(graph, crash.cause);
+  if (call == nullptr || call->from != crash.node) return {};
+  return {note->number == 1 ? Kind::failed_call : Kind::after_call,
+          run.source.line_at(call->offset)};
+}
+
+Phrase crash_sentence(const InspectedRun& run, const RunStep& crash, const FailureOrigin& origin) {
+  using Kind = FailureOrigin::Kind;
+  if (origin.line == 0 || !run.source.has_name(origin.line))
+    return event_phrase(run.session, run.trace[crash.event]);
+  const std::vector<Phrase> names{run.session.node_name(crash.node),
+                                  run.source.named_line(origin.line)};
+  if (origin.kind == Kind::failed_call)
+    return phrase("{} crashes, because the call in {} fails and nothing handles the failure",
+                  names);
+  if (origin.kind == Kind::thrown)
+    return phrase("{} crashes, because nothing handles the failure that {} throws", names);
+  return phrase("{} crashes, because nothing handles a failure that is thrown after {}", names);
+}
+
+// Gives each crash by an unhandled failure its line. Returns a sentence about the first such crash.
+Phrase describe_failures(const InspectedRun& run, const CallGraph* graph,
+                         Explanation& explanation) {
+  Phrase first;
+  bool has_line = false;
+  for (const RunStep& step : run.steps) {
+    if (!is_crash_by_failure(run.trace[step.event])) continue;
+    const FailureOrigin origin = origin_of_failure(run, graph, step);
+    const Phrase sentence = crash_sentence(run, step, origin);
+    const int line = run.source.main_line(origin.line);
+    if (first.empty() || (!has_line && origin.line != 0)) first = sentence;
+    has_line = has_line || origin.line != 0;
+    explanation.fault_lines.push_back(line);
+    for (ExplainedStep& shown : explanation.steps) {
+      if (shown.event != step.event) continue;
+      shown.sentence = shown.plain = sentence;
+      shown.line = line;
+    }
+  }
+  return first.empty() ? first : phrase("As in Node.js, {}.", {first});
+}
+
 }  // namespace
 
 void describe_faults(const InspectedRun& run, const CallGraph* graph,
@@ -131,6 +190,7 @@ void describe_faults(const InspectedRun& run, const CallGraph* graph,
   }
   if (count > named.size())
     named.push_back(phrase("and {} more", {count_phrase(count - named.size())}));
+  const Phrase failure = describe_failures(run, graph, explanation);
   // The faults in a recording of real programs, or before a truncated trace, are unknown.
   if (run.trace.truncated() || (count == 0 && run.session.setup().protocol == "recording")) return;
   const bool is_manual = run.session.setup().manual;
@@ -141,6 +201,7 @@ void describe_faults(const InspectedRun& run, const CallGraph* graph,
     const Phrase error = server_error_sentence(*graph);
     if (!error.empty()) explanation.faults = count == 0 ? error : explanation.faults + " " + error;
   }
+  if (!failure.empty()) explanation.faults += " " + failure;
   if (is_manual) explanation.faults += " " + phrase("Its messages and timers may take any time.");
 }
 

@@ -227,8 +227,9 @@ bool is_fault(const RunStep& step, const Event& event, const Setup& setup) {
   const auto action = static_cast<Action>(event.label);
   switch (event.kind) {
     case EventKind::pause:
-    case EventKind::crash:
       return true;
+    case EventKind::crash:
+      return !is_crash_by_failure(event);
     case EventKind::disk:
       return action == Action::wipe || action == Action::crash;
     case EventKind::clock:

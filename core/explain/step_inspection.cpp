@@ -92,9 +92,14 @@ void add_changes(std::span<RunStep> steps, const Trace& trace, Session& replay) 
     }
     std::map<NodeId, NodeBefore> before;  // one step can affect several nodes
     std::map<NodeId, RunStep*> last_step;
+    std::map<NodeId, RunStep*> crashes;  // by an unhandled failure, after the handler's own step
     for (; !steps.empty() && trace[steps.front().event].step == number; steps = steps.subspan(1)) {
       RunStep& step = steps.front();
       if (!step.is_cause || step.node == nobody) continue;
+      if (is_crash_by_failure(trace[step.event])) {
+        crashes[step.node] = &step;
+        continue;
+      }
       last_step[step.node] = &step;
       if (step.kind == RunStep::Kind::silent || before.contains(step.node)) continue;
       before.emplace(step.node, NodeBefore{&step, state_as_saved(replay, step.node, views),
@@ -105,7 +110,8 @@ void add_changes(std::span<RunStep> steps, const Trace& trace, Session& replay) 
     if (replay.steps() < number)
       script != nullptr ? script->step_with_notes(notes) : replay.step(nullptr);
     for (const HandlerNote& note : notes) {
-      if (last_step.contains(note.node)) last_step[note.node]->notes.push_back(note);
+      const auto& owners = note.kind == HandlerNote::Kind::fails ? crashes : last_step;
+      if (owners.contains(note.node)) owners.at(note.node)->notes.push_back(note);
     }
     for (const auto& [node, earlier] : before) compare_node(earlier, replay, views);
   }

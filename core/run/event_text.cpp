@@ -194,6 +194,8 @@ Phrase event_phrase(const Session& session, const Event& event) {
     case EventKind::resume:
       return phrase("{} resumes", {node});
     case EventKind::crash:
+      if (is_crash_by_failure(event))
+        return phrase("{} crashes because of an unhandled failure", {node});
       return phrase("{} crashes", {node});
     case EventKind::restart:
       return phrase("{} restarts", {node});

@@ -32,6 +32,9 @@ struct HandlerNote {
     waits,       // in ctx.until()
     wakes,       // `number` counts the node's waits in ctx.until(), from the oldest
     ends_delay,  // a queue's timer releases a message for its first delivery
+    // The node crashes because of an unhandled failure. `offset` is where this step has created it,
+    // or 0. `number` is 1 if a call has failed in this step.
+    fails,
   };
   Kind kind{};
   NodeId node;

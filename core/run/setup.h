@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -91,6 +92,9 @@ struct Setup {
   // The defaults of a design that this run changes, as a JSON object; usually empty.
   std::string defaults;
   std::int64_t start_date_ms = usual_start_date_ms;  // a script's Date.now() at the time 0
+  // How long a node stays down after an unhandled failure has crashed it; never_us is for ever.
+  // Stored runs of 0.7.0 and earlier have no value, and such a failure ends only its function.
+  std::optional<Time> restart_after_us;
   friend bool operator==(const Setup&, const Setup&) = default;
 };
 

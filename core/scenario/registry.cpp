@@ -27,6 +27,8 @@ std::uint64_t identity_of(const Setup& setup, const check::CheckOptions& options
   Scenario scenario;
   scenario.setup = setup;
   scenario.setup.code = identifying_code(setup.code);
+  // Older checkpoints lack this. A resumed check notices a handler that now crashes its node.
+  scenario.setup.restart_after_us.reset();
   Hasher hasher;
   hasher.text(write_scenario(scenario));
   hasher.integer(options.faults.drops);

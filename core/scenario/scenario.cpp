@@ -27,13 +27,13 @@ constexpr std::int64_t speed_max_ppm = 1'000'000'000'000;
 
 const std::vector<std::string>& scenario_keys() {
   static const std::vector<std::string> keys = {
-      "netsplit", "id",        "title",       "chapter",    "order",       "summary",
-      "protocol", "code",      "parameters",  "nodes",      "network",     "links",
-      "seed",     "until",     "manual",      "script",     "expect",      "lesson",
-      "stagings", "positions", "compare",     "next",       "speed",       "original",
-      "views",    "takeaway",  "lesson_view", "claims",     "fault_model", "zones",
-      "workload", "challenge", "recording",   "playground", "regression",  "trace_hash",
-      "defaults", "start_date"};
+      "netsplit", "id",         "title",        "chapter",    "order",       "summary",
+      "protocol", "code",       "parameters",   "nodes",      "network",     "links",
+      "seed",     "until",      "manual",       "script",     "expect",      "lesson",
+      "stagings", "positions",  "compare",      "next",       "speed",       "original",
+      "views",    "takeaway",   "lesson_view",  "claims",     "fault_model", "zones",
+      "workload", "challenge",  "recording",    "playground", "regression",  "trace_hash",
+      "defaults", "start_date", "restart_after"};
   return keys;
 }
 
@@ -195,6 +195,8 @@ void read_setup(const JsonCursor& root, const ProtocolInfo& protocol, Setup& set
   if (const auto at = root.find("seed")) setup.seed = at->natural();
   if (const auto at = root.find("until")) setup.until_us = at->duration(1, until_max_us);
   if (const auto at = root.find("manual")) setup.manual = at->flag();
+  if (const auto at = root.find("restart_after"))
+    setup.restart_after_us = at->json() == "never" ? never_us : at->duration(1, until_max_us);
 }
 
 }  // namespace
@@ -290,6 +292,8 @@ Json scenario_json(const Scenario& scenario) {
   if (!parameters.empty()) json["parameters"] = std::move(parameters);
   if (!setup.defaults.empty()) json["defaults"] = Json::parse(setup.defaults);
   if (setup.start_date_ms != 0 && uses_start_date(setup)) json["start_date"] = setup.start_date_ms;
+  if (const std::optional<Time> after_us = setup.restart_after_us)
+    json["restart_after"] = *after_us == never_us ? "never" : format_duration(*after_us);
   json["nodes"] = nodes_json(setup.nodes);
   if (setup.network != NetworkSpec{}) json["network"] = network_json(setup.network);
   if (!setup.links.empty()) json["links"] = links_json(setup.links, names);

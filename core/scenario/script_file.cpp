@@ -8,6 +8,7 @@
 #include "core/run/script_tokens.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/scenario_json.h"
+#include "core/scenario/unhandled_failures.h"
 
 namespace netsplit {
 namespace {
@@ -84,7 +85,7 @@ Result<Scenario> scenario_of_script(std::string_view source, std::string_view wh
       json["nodes"].push_back({{"name", role.name}, {"role", role.name}});
   }
   Result<Scenario> scenario = scenario_of_json(json, "scenario", format_version);
-  if (scenario) return scenario;
+  if (scenario) return with_crashing_failures(std::move(scenario).value());
   return Error{in + "code: " + place_of_refusal(source, scenario.error()) +
                scenario.error_phrase()};
 }

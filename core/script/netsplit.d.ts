@@ -711,6 +711,7 @@ declare module "netsplit/parts" {
     /** How long a crash, pause or delay may last. The default is at least one minute. */ longestFault?: Duration;
     /** How far a service's wall clock can jump at a time. */ clockSkew?: Duration;
     /** The value of `Date.now()` at the start. The default is midnight UTC on 1 January 2026. */ startDate?: number;
+    /** How long a node stays down after a Failure that nothing handles. The default is 1s, or "never" if crashes are permanent. */ restartAfter?: Duration | "never";
     /** The length of a run. */ until?: Duration;
     /** Replaces the scenario's network, in which each message takes 50 ms. */ network?: object;
     /** Replaces the faults that `verify` may inject. */ faultModel?: any;

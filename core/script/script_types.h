@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -55,6 +56,7 @@ struct Parameters {
   std::shared_ptr<CheckedVerdicts> verdicts = {};  // in a check
   Warnings* warnings = nullptr;                    // the script's
   ReferenceRuns* references = nullptr;             // the script's, if it may need any
+  std::optional<Time> restart_after_us = {};       // the setup's
 };
 
 using ScriptContext = Context<Event, Event, Parameters>;

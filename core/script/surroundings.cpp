@@ -65,6 +65,9 @@ void EngineSurroundings::observe(const Observation& observation) {
     routine_->reads_call_number = true;
   if (observation.kind == Observation::Kind::saving_may_matter && params().warnings != nullptr)
     params().warnings->saving_may_matter = true;
+  if (observation.kind == Observation::Kind::failure_unhandled && context_ != nullptr &&
+      params().restart_after_us)
+    perform<&ScriptContext::crash>(*params().restart_after_us);
   if (in_routine()) routine_->observations.push_back(observation);
   notify_probe(context_ != nullptr ? context_->self() : nobody, observation);
 }

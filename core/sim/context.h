@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <utility>
 #include <variant>
@@ -85,6 +86,7 @@ struct Effects {
   std::vector<Other> others;
   Time work_us = 0;
   bool syncs_disk = false;
+  std::optional<Time> downtime_us;  // if the node crashes after these effects
 
   // Calls visit(effect) for each, in the order they were asked for.
   template <class Visit>
@@ -104,6 +106,7 @@ struct Effects {
     others.clear();
     work_us = 0;
     syncs_disk = false;
+    downtime_us.reset();
   }
 };
 
@@ -210,6 +213,11 @@ class Context {
   // Makes `disk`, as this handler leaves it, durable before the handler's messages are sent. This
   // matters only while a fault buffers the node's writes; otherwise every write is durable.
   void sync() { effects_.syncs_disk = true; }
+
+  // For the script engine only: the node crashes when the handler's other effects have happened,
+  // and restarts after `downtime_us` unless that is never_us.
+  void crash(Time downtime_us) { effects_.downtime_us = downtime_us; }
+  std::optional<Time> downtime_us() const { return effects_.downtime_us; }
 
   // Nothing of what was asked for so far happens.
   void withdraw() { effects_.clear(); }

@@ -155,6 +155,8 @@ class WorldBase {
   const void* state(NodeId id) const { return nodes_.value(index(id)); }
   Time condition_since_us(NodeId id) const;
   std::int32_t waiting(NodeId id) const;
+  // The nodes that an unhandled failure has crashed, each with the time of its restart or never_us.
+  const std::map<NodeId, Time>& failed_nodes() const { return failed_nodes_; }
   bool has_pending_operation(NodeId id) const {
     const auto first = pending_operations_.lower_bound({id.value, 0});
     return first != pending_operations_.end() && first->first.first == id.value;
@@ -231,6 +233,7 @@ class WorldBase {
                 EventIndex cause, Recorder* recorder);
   void took_effect(NodeId client, std::int64_t key, EventIndex cause);
   void sync_disk(NodeId id);
+  void crash_by_failure(NodeId id, Time downtime_us, EventIndex cause, Recorder* recorder);
   void busy_for(NodeRecord& node, Time work_us) {
     if (work_us > 0) node.busy_until_us = std::max(node.busy_until_us, now_us_) + work_us;
   }
@@ -249,7 +252,7 @@ class WorldBase {
 
  private:
   static constexpr std::size_t prefetch_ahead = 16;
-  enum class Kind : std::uint32_t { start, deliver, timer, wake, ntp };
+  enum class Kind : std::uint32_t { start, deliver, timer, wake, ntp, restart };
 
   struct Waiting {
     Kind kind{};  // deliver, timer, or start for a parked request
@@ -367,7 +370,9 @@ class WorldBase {
 
   // Inputs.
   void apply_to_node(const Input& input, NodeId id, Recorder* recorder);
-  void go_down(NodeId id, Condition condition, Recorder* recorder);
+  void go_down(NodeId id, Condition condition, Recorder* recorder, EventIndex cause = no_event);
+  bool may_restart(const Input& input, NodeId id) const;
+  void come_up(NodeId id, EventKind kind, Recorder* recorder);
   void lose_unsent(NodeId id, Recorder* recorder);
   void apply_to_network(const Input& input, Recorder* recorder);
   void apply_to_message(const Input& input, std::uint32_t slot, Recorder* recorder);
@@ -400,6 +405,7 @@ class WorldBase {
   std::map<std::int32_t, Inbox> inboxes_;    // of nodes that have something waiting
   std::map<std::uint64_t, std::string> parked_requests_;  // by sequence, as bytes
   std::map<std::int32_t, Time> condition_since_us_;       // of nodes that are not simply up
+  std::map<NodeId, Time> failed_nodes_;
   // For each node whose writes are buffered: the state to which a crash returns it.
   std::map<std::int32_t, std::shared_ptr<const void>> synced_states_;
   std::set<std::int32_t> wiped_;  // nodes that have not started since their disks were erased

@@ -75,14 +75,11 @@ void WorldBase::apply_to_node(const Input& input, NodeId id, Recorder* recorder)
       go_down(id, Condition::absent, recorder);
       return sync_disk(id);
     case Action::restart:
+      if (!may_restart(input, id)) return nothing_to_do();
+      return come_up(id, EventKind::restart, recorder);
     case Action::join:
-      if (node.condition != (input.action == Action::join ? Condition::absent : Condition::down)) {
-        return nothing_to_do();
-      }
-      node.condition = Condition::up;
-      --gone_;
-      return start(id, input.action == Action::join ? EventKind::join : EventKind::restart,
-                   recorder);
+      if (node.condition != Condition::absent) return nothing_to_do();
+      return come_up(id, EventKind::join, recorder);
     case Action::clock_step:
       clock(id).step(now_us_, input.duration_us);
       break;
@@ -110,10 +107,40 @@ void WorldBase::apply_to_node(const Input& input, NodeId id, Recorder* recorder)
   emit(recorder, changed, &schema_of<std::vector<std::int64_t>>, &payload);
 }
 
+// An entry that was meant to end an injected crash must not shorten the downtime after a failure.
+// It can still place a restart that is due now among the other events of this instant.
+bool WorldBase::may_restart(const Input& input, NodeId id) const {
+  if (node(id).condition != Condition::down) return false;
+  const auto failed = failed_nodes_.find(id);
+  return failed == failed_nodes_.end() || failed->second <= now_us_ || manual_ || input.by_hand;
+}
+
+void WorldBase::come_up(NodeId id, EventKind kind, Recorder* recorder) {
+  failed_nodes_.erase(id);
+  nodes_[index(id)].condition = Condition::up;
+  --gone_;
+  changes_.everything = true;
+  start(id, kind, recorder);
+}
+
+// Only the process ends, so the writes that its machine still buffers are not lost.
+void WorldBase::crash_by_failure(NodeId id, Time downtime_us, EventIndex cause,
+                                 Recorder* recorder) {
+  NETSPLIT_ASSERT(is_there(id) && downtime_us > 0 && cause != no_event);
+  changes_.everything = true;
+  go_down(id, Condition::down, recorder, cause);
+  const bool restarts = downtime_us != never_us && !manual_;
+  failed_nodes_[id] = restarts ? now_us_ + downtime_us : never_us;
+  if (restarts) push(now_us_ + downtime_us, Kind::restart, id, 0, ++sequence_);
+}
+
 // Memory, timers and all that waits are gone; what the role calls `disk` stays.
-void WorldBase::go_down(NodeId id, Condition condition, Recorder* recorder) {
+void WorldBase::go_down(NodeId id, Condition condition, Recorder* recorder, EventIndex cause) {
   NodeRecord& node = nodes_[index(id)];
-  emit(recorder, note(condition == Condition::down ? EventKind::crash : EventKind::leave, id));
+  Note gone = note(condition == Condition::down ? EventKind::crash : EventKind::leave, id);
+  gone.cause = cause;
+  emit(recorder, gone);
+  failed_nodes_.erase(id);
   drop_timers(id, recorder);
   if (is_there(id)) ++gone_;
   node.condition = condition;

@@ -60,6 +60,10 @@ bool WorldBase::alive_besides_messages(const EventEntry& entry) const {
              clocks_[index(node_of(entry))].poll_sequence_ == entry.sequence;
     case Kind::start:
       return true;
+    case Kind::restart: {
+      const auto failed = failed_nodes_.find(node_of(entry));
+      return failed != failed_nodes_.end() && failed->second == entry.due_us;
+    }
     case Kind::deliver:
       break;
   }
@@ -95,6 +99,9 @@ void WorldBase::advance_without_message(const EventEntry& entry, Recorder* recor
       break;
     case Kind::start:
       if (is_there(node_of(entry))) start(node_of(entry), EventKind::start, recorder);
+      break;
+    case Kind::restart:
+      come_up(node_of(entry), EventKind::restart, recorder);
       break;
   }
 }
@@ -343,6 +350,10 @@ std::uint64_t WorldBase::state_hash() const {
     encode(hasher, *types_->node.schema, synced.get());
   }
   for (const std::int32_t id : wiped_) encode(hasher, id);
+  for (const auto& [id, restart_us] : failed_nodes_) {
+    encode(hasher, id);
+    encode(hasher, restart_us);
+  }
   hasher.integer(armed_.size());
   for (const auto& [operation, at] : pending_operations_) {
     encode(hasher, operation.first);

@@ -14,6 +14,7 @@
 #include "core/run/faults/fault_entries.h"
 #include "core/run/script_bundle.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/unhandled_failures.h"
 #include "core/search/fuzz/long_run.h"
 #include "core/verify/drivers/check_search.h"
 #include "core/verify/variations/variation_stage.h"
@@ -577,10 +578,6 @@ class Verifier {
     // With hidden dates, the timed checker also takes branches that no run can take.
     if (is_project_ || timed_probe_.coverage().wall_clock_readers.empty())
       coverage.merge(timed_probe_.coverage());
-    // A proof must not cover a run that would end a Node.js process, even if that run may not
-    // exist.
-    const auto& unhandled = timed_probe_.coverage().unhandled_failures;
-    coverage.unhandled_failures.insert(unhandled.begin(), unhandled.end());
     // The code that the other runs reach does not count, because they leave the fault model or the
     // workload. A difference from Node.js still invalidates their results.
     for (const fuzz::ScriptCoverage* other :
@@ -731,8 +728,8 @@ Result<VerifyReport> verify_scenario(const Scenario& scenario, const VerifyReque
   }
   Result<std::vector<VerifiedProperty>> properties = properties_to_verify(scenario, request);
   if (!properties) return properties.failure();
-  Scenario trimmed = scenario;
-  trimmed.setup = check::without_late_entries(verified_setup(scenario.setup));
+  Scenario trimmed = with_crashing_failures(scenario);
+  trimmed.setup = check::without_late_entries(verified_setup(std::move(trimmed.setup)));
   std::optional<Verifier> verifier;
   verifier.emplace(trimmed, request, control, on_progress, std::move(properties).value());
   Result<VerifyReport> report = verifier->run();

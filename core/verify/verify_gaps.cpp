@@ -224,13 +224,6 @@ std::vector<TriedCall> tried_calls(const Exercised& exercised) {
 }
 
 Phrase difference_from_node(const Exercised& exercised) {
-  const Phrase difference = difference_in_all_runs(exercised);
-  const auto& failures = exercised.coverage.unhandled_failures;
-  if (!difference.empty() || failures.empty()) return difference;
-  return difference_phrase(exercised, *failures.begin());
-}
-
-Phrase difference_in_all_runs(const Exercised& exercised) {
   const fuzz::ScriptCoverage& coverage = exercised.coverage;
   if (!coverage.node_differences.empty())
     return difference_phrase(exercised, *coverage.node_differences.begin());

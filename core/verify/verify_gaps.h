@@ -51,8 +51,6 @@ Phrase line_phrase(const Setup& setup, std::int64_t offset);
 std::vector<TriedCall> tried_calls(const Exercised& exercised);
 // Why the runs may not be those of the code as it is written; otherwise empty.
 Phrase difference_from_node(const Exercised& exercised);
-// The same without unhandled failures, which affect only the runs that have them.
-Phrase difference_in_all_runs(const Exercised& exercised);
 // Why the property with this index had nothing to check, and what to change; otherwise empty.
 Phrase why_vacuous(const Exercised& exercised, std::size_t property);
 

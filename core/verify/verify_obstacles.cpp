@@ -1,29 +1,8 @@
 #include "core/verify/verify_obstacles.h"
 
 #include <algorithm>
-#include <memory>
-
-#include "core/scenario/registry.h"
 
 namespace netsplit {
-namespace {
-
-// Unhandled failures in other runs do not invalidate a counterexample that has none.
-bool is_counterexample_in_node(const Exercised& exercised, const VerifiedProperty& property) {
-  if (!property.counterexample || !difference_in_all_runs(exercised).empty()) return false;
-  fuzz::CheckProbe probe;
-  const ProbeScope scope(&probe);
-  Result<std::unique_ptr<Session>> made =
-      make_session(property.counterexample->found.scenario.setup);
-  if (!made) return false;
-  Session& run = *made.value();
-  while (run.properties()[property.place].standing != PropertyStatus::violated &&
-         run.step_unrecorded()) {
-  }
-  return probe.coverage().unhandled_failures.empty();
-}
-
-}  // namespace
 
 bool has_handler_error(const VerifyReport& report) {
   return std::any_of(
@@ -35,7 +14,7 @@ void add_obstacles(VerifyReport& report, const Exercised& exercised, bool may_be
   const Phrase difference = difference_from_node(exercised);
   if (!difference.empty()) report.variations.clear();
   for (VerifiedProperty& property : report.properties) {
-    if (!difference.empty() && !is_counterexample_in_node(exercised, property)) {
+    if (!difference.empty()) {
       property.obstacle = difference;
       property.counterexample.reset();
     }

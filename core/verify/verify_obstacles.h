@@ -9,7 +9,7 @@ namespace netsplit {
 bool has_handler_error(const VerifyReport& report);
 
 // Gives an obstacle to each property that the searches have not really tested. If the runs may
-// differ from those in Node.js, it also withdraws the variations and the affected counterexamples.
+// differ from those in Node.js, it also withdraws the variations and the counterexamples.
 // `may_be_masked` says that a cause of a difference can have hidden another cause.
 void add_obstacles(VerifyReport& report, const Exercised& exercised, bool may_be_masked);
 

@@ -93,15 +93,7 @@ a = null|this.a = Object.assign([], { extra: 1 })
 a = 0|this.a = "a".localeCompare("B")
 a = ""|this.a = (1000).toLocaleString()
 a = false|this.a = 2 ** 1.5 > 1
-a = 0|Promise.reject(new Failure("no"))
-async start() { throw new Failure("no"); }; a = 0|this.a = 1
 END
-
-# An unhandled failure prevents a pass, but does not hide a counterexample that ends before it.
-sed -i 's/^export class Shop.*/export class Shop { done = false;/; s/Order() {.*/Order() { setTimeout(() => { throw new Failure("no"); }, 10); this.done = true; } }/' differs.js
-answers 1 "Broken: fine is violated" differs.js
-edit differs.js 's/true && shop/false \&\& shop/'
-answers 3 "Not tested: fine, because Node.js would run line" edited.js
 
 # A task that waits for a time of day is not stuck, however it reads the time.
 answers 3 "Not tested: sent" evening-job.js

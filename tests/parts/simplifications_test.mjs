@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { netsplit } from './harness.mjs';
 
-// The driver catches its failures, because an unhandled one would leave every property not tested.
+// The driver catches its failures, because an unhandled one would crash its node.
 function verify({ drive, ...description }) {
   if (drive) description.drive = `async (parts) => { try { await (${drive})(parts); } catch {} }`;
   const { stdout, stderr, status } =

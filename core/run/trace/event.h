@@ -70,6 +70,12 @@ struct Event {
   bool stamped() const { return lamport != 0; }
 };
 
+// Whether the event is a crash that an unhandled failure has caused, and so is no injected fault.
+// Its cause is the event whose handler has failed.
+inline bool is_crash_by_failure(const Event& event) {
+  return event.kind == EventKind::crash && event.cause != no_event;
+}
+
 // Whether events of this kind are the node's own.
 constexpr bool is_local(EventKind kind) {
   switch (kind) {

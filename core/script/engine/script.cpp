@@ -280,6 +280,7 @@ Interpreter& Script::interpreter() const {
 
 Result<Parameters> Script::parameters(const Setup& setup) const {
   Parameters parameters{shared_from_this(), {}, {}, &warnings_, references_for(setup)};
+  parameters.restart_after_us = setup.restart_after_us;
   for (const ParameterInfo& one : info_.parameters) parameters.values.push_back(one.usual);
   for (const auto& [name, value] : setup.parameters) {
     const Result<std::size_t> found = find_parameter(info_.parameters, name, value);
@@ -293,7 +294,9 @@ ReferenceRuns* Script::references_for(const Setup& setup) const {
   if (!may_need_references_ || setup.defaults.starts_with(reference_default)) return nullptr;
   const std::lock_guard lock(references_guard_);
   for (ReferenceRuns& runs : references_) {
-    if (runs.setup.nodes == setup.nodes && runs.setup.parameters == setup.parameters) return &runs;
+    if (runs.setup.nodes == setup.nodes && runs.setup.parameters == setup.parameters &&
+        runs.setup.restart_after_us == setup.restart_after_us)
+      return &runs;
   }
   Setup& plain = references_.emplace_back().setup;
   plain.protocol = setup.protocol;
@@ -301,6 +304,7 @@ ReferenceRuns* Script::references_for(const Setup& setup) const {
   plain.parameters = setup.parameters;
   plain.nodes = setup.nodes;
   plain.start_date_ms = setup.start_date_ms;
+  plain.restart_after_us = setup.restart_after_us;
   return &references_.back();
 }
 

@@ -26,6 +26,7 @@ class NoteTaker final : public Probe {
     add_if(Observation::Kind::condition_awaited, HandlerNote::Kind::waits);
     add_if(Observation::Kind::condition_met, HandlerNote::Kind::wakes);
     add_if(Observation::Kind::delay_ended, HandlerNote::Kind::ends_delay);
+    add_if(Observation::Kind::failure_unhandled, HandlerNote::Kind::fails);
   }
 
  private:

@@ -116,7 +116,7 @@ bool AsyncHandlers::load_runtime(JSValueConst native, JSValueConst prelude) {
   if (runtime_.failed()) return false;
   dispatch_ = machine_.field(runtime_.get(), "dispatch");
   wake_ = machine_.field(runtime_.get(), "wake");
-  warn_unhandled_ = machine_.field(runtime_.get(), "warn_unhandled");
+  report_unhandled_ = machine_.field(runtime_.get(), "report_unhandled");
   failure_class_ = machine_.field(runtime_.get(), "Failure");
   std::array with_runtime{given[0], given[1], given[2], given[3], runtime_.get()};
   connect_ = run_runtime_file(machine_, named_nodes_text(), "named_nodes.js", with_runtime);
@@ -212,7 +212,7 @@ bool AsyncHandlers::run(JSValueConst handler, std::span<const JSValueConst> give
   const Owned result = machine_.own(JS_Call(context, dispatch_.get(), JS_UNDEFINED,
                                             static_cast<int>(arguments.size()), arguments.data()));
   if (!machine_.end_call(!result.failed() && run_jobs())) return false;
-  // A Failure that nobody catches only ends its function, like a failed background job.
+  // As in Node.js, a rejection counts as unhandled only when all jobs have run.
   for (std::size_t i = 0; i < rejections_.size(); ++i) {
     Owned reason = std::move(rejections_[i].reason);
     if (JS_IsInstanceOf(context, reason.get(), failure_class_.get()) != 1) {
@@ -220,7 +220,7 @@ bool AsyncHandlers::run(JSValueConst handler, std::span<const JSValueConst> give
       return false;
     }
     JSValueConst failure = reason.get();
-    if (machine_.call(warn_unhandled_.get(), JS_UNDEFINED, 1, &failure).failed()) return false;
+    if (machine_.call(report_unhandled_.get(), JS_UNDEFINED, 1, &failure).failed()) return false;
   }
   return true;
 }

@@ -66,7 +66,7 @@ class AsyncHandlers {
   Owned runtime_;
   Owned dispatch_;
   Owned wake_;
-  Owned warn_unhandled_;
+  Owned report_unhandled_;
   Owned failure_class_;
   Owned connect_;
   Owned roles_;

@@ -46,6 +46,7 @@
      */
     constructor(code, { unknown = false, cause } = {}) {
       if (typeof code !== "string") say('a Failure needs a code: new Failure("sold out")');
+      native.failureCreated();
       this.code = code;
       this.unknown = unknown;
       if (cause !== undefined) define(this, "cause", cause);
@@ -427,12 +428,12 @@
   };
 
   /** @param {Failure} failure */
-  const warn_unhandled = (failure) => {
+  const report_unhandled = (failure) => {
     const { self, failed_call } = native.frame();
     const what = failed_call ? `a failure of its call ${failed_call}`
       : `Failure("${failure.code}")`;
-    native.unhandledFailure(`${self.constructor.name} does not handle ${what}. That would ` +
-      "end a Node.js process, but here it ends only the function: use try and await, or .catch()");
+    native.unhandledFailure(`${self.constructor.name} does not handle ${what}. That crashes ` +
+      "a Node.js process: use try and await, or .catch()", failed_call !== undefined);
   };
 
   /** @type {(ticket: Fields, result: Promise<unknown>) => Promise<void>} */
@@ -478,7 +479,7 @@
       else if (is_message && result instanceof Promise) result.catch(ignore_failure);
     } catch (error) {
       fail(ticket, error);
-      if (!is_message) warn_unhandled(/** @type {Failure} */ (error));
+      if (!is_message) report_unhandled(/** @type {Failure} */ (error));
     }
   };
 
@@ -495,5 +496,5 @@
   const methods = { call: either_call, sleep: checked_sleep, until, every, retry, quorum };
   for (const [name, value] of Object.entries(methods)) Object.defineProperty(ctx, name, { value });
 
-  return { dispatch, wake, warn_unhandled, Failure, network };
+  return { dispatch, wake, report_unhandled, Failure, network };
 })

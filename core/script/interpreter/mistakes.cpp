@@ -56,10 +56,17 @@ void Mistakes::add_natives(JSValueConst native) {
                           machine.mistakes.note_difference(machine.text(given[0]));
                           return JS_UNDEFINED;
                         });
-  machine_.add_function(native, "unhandledFailure", 1,
+  machine_.add_function(native, "failureCreated", 0,
+                        [](JSContext* context, JSValueConst, int, JSValueConst*, int) {
+                          Mistakes& self = Machine::of(context).mistakes;
+                          self.failure_line_ = quickjs_calling_line(context, &self.failure_column_);
+                          return JS_UNDEFINED;
+                        });
+  machine_.add_function(native, "unhandledFailure", 2,
                         [](JSContext* context, JSValueConst, int, JSValueConst* given, int) {
                           Machine& machine = Machine::of(context);
-                          machine.mistakes.note_difference(machine.text(given[0]), true);
+                          machine.mistakes.note_unhandled_failure(
+                              machine.text(given[0]), JS_ToBool(context, given[1]) == 1);
                           return JS_UNDEFINED;
                         });
   machine_.add_function(native, "simplification", 1,
@@ -154,24 +161,32 @@ Fault Mistakes::at_line(int line, int column, const std::string& text) const {
   return role != nullptr ? source.fault_at_member(role->name, {}, text) : Fault{0, 0, text};
 }
 
-void Mistakes::note_difference(const std::string& text, bool is_unhandled_failure) {
+void Mistakes::note_difference(const std::string& text) {
   int column = 0;
   const int line = quickjs_calling_line(machine_.context(), &column);
   const Role* role = machine_.running_role;
-  if (line > 0 || role == nullptr || role->is_own)
-    warn_of_difference(at_line(line, column, text), is_unhandled_failure);
+  if (line > 0 || role == nullptr || role->is_own) warn_of_difference(at_line(line, column, text));
 }
 
-void Mistakes::warn_of_difference(const Fault& warning, bool is_unhandled_failure) {
+void Mistakes::note_unhandled_failure(const std::string& text, bool has_failed_call) {
+  const Role* role = machine_.running_role;
+  if (role == nullptr || !role->is_own) return;
+  warn_once(at_line(failure_line_, failure_column_, text));
+  const std::size_t offset =
+      failure_line_ > 0 ? machine_.source().offset_of(failure_line_, failure_column_) : 0;
+  observe({.kind = Observation::Kind::failure_unhandled,
+           .number = has_failed_call ? 1 : 0,
+           .value = static_cast<std::int64_t>(offset)});
+}
+
+void Mistakes::warn_of_difference(const Fault& warning) {
   warn_once(warning);
   const std::size_t offset = machine_.source().offset_of(warning.line, warning.column);
   const Observation difference{.kind = Observation::Kind::differs_from_node,
-                               .number = is_unhandled_failure ? 1 : 0,
                                .value = static_cast<std::int64_t>(offset),
                                .text = warning.text};
   observe(difference);
-  // A caption is no part of the run, and an unhandled failure says nothing about other runs.
-  if (machine_.view == nullptr && !is_unhandled_failure) difference_ = difference;
+  if (machine_.view == nullptr) difference_ = difference;  // a caption is no part of the run
 }
 
 Fault Mistakes::at_function(JSValueConst function, std::string text) const {
@@ -248,6 +263,7 @@ void Mistakes::find_in_declaration() {
 }
 
 void Mistakes::note_event(const Role& role, const Happening& happening) {
+  failure_line_ = 0;
   if (difference_) observe(*difference_);
   if (role.is_own || happening.kind != Happening::Kind::message || !is_new("sent " + role.name))
     return;

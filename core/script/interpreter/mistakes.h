@@ -38,7 +38,9 @@ class Mistakes {
   // a part alone gets no warning.
   void note(const std::string& text);
   // The same, for code whose result differs from that in Node.js, which voids every verdict.
-  void note_difference(const std::string& text, bool is_unhandled_failure = false);
+  void note_difference(const std::string& text);
+  // Reports a Failure that nothing handles, unless it belongs to a built-in part.
+  void note_unhandled_failure(const std::string& text, bool has_failed_call);
   // Warns when a queue gets its first request, if the script cannot delete a message.
   void note_event(const Role& role, const Happening& happening);
   void note_unhandled(const Role& role, const Happening& happening);
@@ -77,6 +79,9 @@ class Mistakes {
   bool has_constant_in_initial_state_ = false;  // an array, a Map or a Set
   // Every later handler reports this again, because no search may have been listening.
   std::optional<Observation> difference_;
+  // Where the running handler's own code has last created a Failure; the line is 0 if it has not.
+  int failure_line_ = 0;
+  int failure_column_ = 0;
 };
 
 }  // namespace netsplit::script

@@ -15,7 +15,8 @@
  * @property {(stack: string | undefined, word: string, text: string) => void} warn
  * @property {(text: string) => void} note  warns at the script's line that is running
  * @property {(text: string) => void} difference  the same, for a difference from Node.js
- * @property {(text: string) => void} unhandledFailure  the same, for one in this run only
+ * @property {() => void} failureCreated  notes the line, in case nothing handles the Failure
+ * @property {(text: string, has_failed_call: boolean) => void} unhandledFailure  crashes the node
  * @property {(name: string) => void} simplification
  * @property {(line: string, stack: string | undefined) => void} print
  * @property {() => boolean} isInHandler

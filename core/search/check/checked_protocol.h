@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -46,6 +47,7 @@ struct ErasedEffects {
   std::vector<Timer> timers;  // in order
   std::vector<HistoryEffect> history;
   Time work_us = 0;
+  std::optional<Time> downtime_us;  // see Effects
   bool read_a_clock = false;
   bool sends_after_work = false;
 };
@@ -59,6 +61,7 @@ void take_effects(Effects<Message, Timer>& effects, ErasedEffects& asked) {
         {sent.to, std::make_shared<const Message>(std::move(sent.message)), sent.work_before_us});
   }
   asked.work_us += effects.work_us;
+  asked.downtime_us = effects.downtime_us;
   const auto shared = [](const Timer& timer) { return std::make_shared<const Timer>(timer); };
   for (const auto& effect : effects.others) {
     if (const auto* set = std::get_if<typename Effects<Message, Timer>::SetTimer>(&effect)) {

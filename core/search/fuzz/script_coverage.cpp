@@ -62,8 +62,7 @@ void ScriptCoverage::add(NodeId node, const Observation& observation) {
       break;
     case Observed::constant_changed:
     case Observed::differs_from_node:
-      (observation.number == 1 ? unhandled_failures : node_differences)
-          .emplace(observation.value, observation.text);
+      node_differences.emplace(observation.value, observation.text);
       break;
     case Observed::handler_ran:
       handlers.insert(observation.number);
@@ -98,7 +97,6 @@ void ScriptCoverage::merge(const ScriptCoverage& other) {
   insert_all(handlers, other.handlers);
   insert_all(other_calls, other.other_calls);
   insert_all(node_differences, other.node_differences);
-  insert_all(unhandled_failures, other.unhandled_failures);
   raise_to(saving_may_matter, other.saving_may_matter);
   raise_to(constant_saved, other.constant_saved);
   raise_to(constant_compared, other.constant_compared);

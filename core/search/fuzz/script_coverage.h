@@ -46,8 +46,6 @@ struct ScriptCoverage {
   bool constant_compared = false;
   // The offset and the warning of each thing that Netsplit cannot run as Node.js would.
   std::set<std::pair<std::int64_t, std::string>> node_differences;
-  // The same for failures that nothing handled. Each of them affects only its own run.
-  std::set<std::pair<std::int64_t, std::string>> unhandled_failures;
   std::map<std::pair<NodeId, std::int64_t>, Time> longest_timers_us;  // by node and size class
   // For a liveness property, the length and the node of the longest timer that it had to wait for.
   std::map<std::size_t, std::pair<Time, NodeId>> awaited_timers;

@@ -62,9 +62,12 @@ struct Observation {
     constant_compared,    // with a copy of such a constant
     // A handler has used an order of keys or a shared object, and saving a state preserves neither.
     saving_may_matter,
-    saving_mattered,      // with the semantics of Node.js; `text` is the warning, with its place
-    constant_changed,     // likewise
-    differs_from_node,    // with any semantics; `number` is 1 for an unhandled failure
+    saving_mattered,    // with the semantics of Node.js; `text` is the warning, with its place
+    constant_changed,   // likewise
+    differs_from_node,  // with any semantics
+    // Nothing handles a Failure, so the node crashes. `value` is the offset at which this step has
+    // created the Failure, or else 0. `number` is 1 if a call has failed in this step.
+    failure_unhandled,
     remark,               // for the report; `number` is a Remark
     simplification_used,  // `text` is its name in assumption_variations.cpp
 

@@ -35,7 +35,7 @@ struct PendingTimes {
   Time last_us = 0;
 };
 
-// The times of the timers, messages and work that lie after `now_us`.
+// The times of the timers, messages, work and restarts that lie after `now_us`.
 PendingTimes pending_times(const WorldBase& world, Time now_us) {
   PendingTimes pending;
   const auto note = [&](Time due_us) {
@@ -50,6 +50,9 @@ PendingTimes pending_times(const WorldBase& world, Time now_us) {
   world.each_message([&](const WorldBase::MessageRecord& message, const void*) {
     if (message.status == MessageStatus::in_flight) note(message.due_us);
   });
+  for (const auto& [node, restart_us] : world.failed_nodes()) {
+    if (restart_us != never_us) note(restart_us);
+  }
   return pending;
 }
 

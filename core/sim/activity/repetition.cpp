@@ -66,6 +66,7 @@ std::uint64_t timeless_state_hash(const Session& run) {
   }
   world.each_message(
       [&](const WorldBase::MessageRecord& message, const void*) { encode(hasher, message.id); });
+  for (const auto& [node, restart_us] : world.failed_nodes()) encode(hasher, node);
   encode(hasher, world.history().size());
   hasher.integer(world.counters().lost);
   hasher.integer(clock_reads_of(run).value_or(run.steps()));
@@ -92,8 +93,12 @@ bool has_message_since(const WorldBase& world, EventIndex event) {
   return found;
 }
 
-// An event that waits at a paused or busy node has no due time that a skip could move.
+// An event that waits at a paused or busy node has no due time that a skip could move, and
+// no entry moves the restart of a node that has failed.
 bool has_waiting_events(const Session& run) {
+  for (const auto& [node, restart_us] : run.current_world().failed_nodes()) {
+    if (restart_us != never_us) return true;
+  }
   for (NodeId node{0}; node.value < run.node_count(); ++node.value) {
     if (run.current_world().waiting(node) > 0) return true;
   }

@@ -7,6 +7,7 @@
 #include "core/run/faults/fault_entries.h"
 #include "core/scenario/node_names.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/unhandled_failures.h"
 #include "core/search/check/fault_bounds.h"
 #include "core/sim/activity/activity.h"
 #include "core/verify/drivers/checking_setup.h"
@@ -164,6 +165,7 @@ Result<CheckPlan> plan_check(Scenario scenario, const CheckRequest& request) {
   }
   if (const Status valid = validate_bounds(request, timed); !valid) return valid.failure();
   if (request.ignores_model) scenario = without_model(std::move(scenario));
+  scenario = with_crashing_failures(std::move(scenario));
   // The default end of a run says nothing about the protocol's timers. A grid is chosen for it.
   if (timed && !request.small && !request.grid_us && !scenario.setup.manual &&
       scenario.setup.until_us == Setup().until_us) {

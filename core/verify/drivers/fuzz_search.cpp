@@ -5,6 +5,7 @@
 
 #include "core/base/lists.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/unhandled_failures.h"
 
 namespace netsplit {
 namespace {
@@ -70,6 +71,7 @@ Result<FuzzOutcome> fuzz_scenario(Scenario scenario, const FuzzRequest& request,
                                   const SearchControl& control, const fuzz::OnRound& on_round,
                                   const check::OnShrink& on_shrink) {
   if (request.ignores_model) scenario = without_model(std::move(scenario));
+  scenario = with_crashing_failures(std::move(scenario));
   FuzzOutcome outcome;
   outcome.options = {request.properties, scenario.fault_model, request.seed, request.runs_max};
   const Result<std::unique_ptr<Session>> own_run = make_session(scenario.setup);

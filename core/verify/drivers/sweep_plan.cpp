@@ -27,6 +27,7 @@ SweepHeader sweep_header(const Scenario& scenario, const check::Sweep& sweep,
   Scenario run;
   run.setup = scenario.setup;
   run.setup.seed = 0;
+  run.setup.restart_after_us.reset();  // older sweep files lack it; see Sweep::behaviour()
   run.setup.code = identifying_code(run.setup.code);
   Hasher hasher;
   hasher.text(compact_json(format_1_of(scenario_json(run))));

@@ -14,6 +14,7 @@
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faulty_property.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/unhandled_failures.h"
 #include "core/search/fuzz/shrink_finding.h"
 #include "core/sim/activity/activity.h"
 #include "core/sim/activity/recovery.h"
@@ -414,7 +415,7 @@ Result<FindingReplay> replay_finding(const Scenario& design, const Scenario& fou
 
   const auto as_verified = [](Scenario scenario) {
     scenario.setup = check::without_late_entries(verified_setup(std::move(scenario.setup)));
-    return scenario;
+    return with_crashing_failures(std::move(scenario));
   };
   const Scenario verified = as_verified(edited);
   FindingReplay replay = FindingReplayer(saved_finding_of(as_verified(design), found, property),

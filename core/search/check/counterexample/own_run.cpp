@@ -133,6 +133,7 @@ class Follower {
       case EventKind::leave:
         return by_node(ActKind::line);
       case EventKind::crash:
+        if (is_crash_by_failure(event)) return std::nullopt;  // part of the handler's step
         return by_node(ActKind::crash);
       case EventKind::restart:
         return by_node(ActKind::restart);

@@ -82,8 +82,12 @@ class Pacer {
         return await_timer(node, input.name);
       case Action::request:
         return await_request(node);
-      case Action::crash:
       case Action::restart:
+        if (const auto failed = world().failed_nodes().find(node);
+            failed != world().failed_nodes().end())
+          return advance_to(failed->second == never_us ? now_us_ : failed->second);
+        [[fallthrough]];
+      case Action::crash:
         advance_to(now_us_ + gap_us_);
         down_.erase(node);
         if (input.action == Action::crash) down_.insert(node);

@@ -33,6 +33,10 @@ bool is_gone(Condition condition) {
   return condition == Condition::down || condition == Condition::absent;
 }
 
+bool restarts_by_itself(const ConcreteStep& one) {
+  return one.step.kind == TimedStep::Kind::restart && one.before.node(one.step.node).has_failed;
+}
+
 // The inputs for the faults of nodes and clocks that the step injects, in order.
 std::vector<Input> injected_inputs(const TimedModel& model, const ConcreteStep& one) {
   const TimedStep& step = one.step;
@@ -174,6 +178,7 @@ class SteeredRun {
   // entries come after everything that is due.
   void leave_to_simulator(std::span<const ConcreteStep> steps) {
     for (const ConcreteStep& one : steps) {
+      if (restarts_by_itself(one)) continue;
       for (Input& input : injected_inputs(model_, one)) perform(std::move(input));
     }
     for (const ConcreteStep& one : steps) {

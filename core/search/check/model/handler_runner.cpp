@@ -57,6 +57,7 @@ HashedNodeState HandlerRunner::part_of(NodeId node, NodeState local) const {
   part.state_hash = hash_of(*types_.node.schema, local.state.get());
   part.node = node;
   part.condition = local.condition;
+  part.failed = local.failed;
   part.lines = local.lines;
   part.timers = static_cast<std::uint32_t>(local.timers.size());
   for (std::uint32_t i = 0; i < part.timers; ++i) {
@@ -129,10 +130,12 @@ void HandlerRunner::go_down(Run& run, Condition condition) const {
   types_.forget_memory(types_, run.state.get());
   run.local.timers.clear();
   run.local.condition = condition;
+  run.local.failed = Failed::no;
 }
 
 void HandlerRunner::come_up(Run& run, Happening::Kind kind) const {
   run.local.condition = Condition::up;
+  run.local.failed = Failed::no;
   call(run, {kind, no_event, nobody, nullptr});
 }
 
@@ -199,6 +202,12 @@ Outcomes::One HandlerRunner::outcome(const HashedNodeState& node, const Coming& 
   Run run{
       node.node, *node.content, copy_value(types_.node, node.content->state.get()), choices, {}};
   happen(run, coming);
+  const std::optional<Time> downtime_us = run.asked.downtime_us;
+  if (downtime_us) {
+    go_down(run, Condition::down);
+    run.local.failed = *downtime_us == never_us ? Failed::stays_down : Failed::restarts;
+    run.asked.timers.clear();
+  }
   set_timers(run);
   all.read_a_clock = all.read_a_clock || run.asked.read_a_clock;
   all.sends_after_work = all.sends_after_work || run.asked.sends_after_work;
@@ -211,7 +220,8 @@ Outcomes::One HandlerRunner::outcome(const HashedNodeState& node, const Coming& 
   }
   const bool goes = node.condition != made.node.condition &&
                     (coming.cause == Cause::crash || made.node.condition == Condition::absent);
-  if (goes) made.history.push_back({HistoryEffect::Kind::crash, 0, {}, Outcome::unknown, 0});
+  if (goes || downtime_us)
+    made.history.push_back({HistoryEffect::Kind::crash, 0, {}, Outcome::unknown, 0});
   for (ErasedEffects::Send& sent : run.asked.sends)
     made.sends.push_back(letter_of(node.node, sent.to, std::move(sent.message)));
   return made;

@@ -31,6 +31,7 @@ struct HashedNodeState {
   std::uint64_t state_hash = 0;  // of the role's fields alone, which properties see
   NodeId node;
   Condition condition = Condition::up;
+  Failed failed = Failed::no;
   std::uint32_t lines = 0;           // of the script for this node, that have happened
   std::uint32_t timers = 0;          // how many run
   std::vector<std::uint32_t> due;    // the places of those that may run out next

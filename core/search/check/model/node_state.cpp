@@ -17,10 +17,16 @@ void order_ran_out(const WorldTypes& types,
 }
 
 // A Hasher or a ByteWriter.
+// A failed node is always down, so its status takes the numbers after the conditions.
+constexpr auto last_condition = static_cast<std::uint8_t>(Condition::absent);
+
 template <class Sink>
 void walk(Sink& sink, const WorldTypes& types, const NodeState& local) {
   encode(sink, *types.node.schema, local.state.get());
-  encode(sink, local.condition);
+  encode(sink,
+         local.failed == Failed::no
+             ? local.condition
+             : static_cast<Condition>(last_condition + static_cast<std::uint8_t>(local.failed)));
   encode(sink, local.operations);
   encode(sink, local.lines);
   sink.integer(local.timers.size());
@@ -84,8 +90,13 @@ void NodeState::write(const WorldTypes& types, ByteWriter& writer) const {
 bool NodeState::read(const WorldTypes& types, ByteReader& reader) {
   state = read_value(types.node, reader);
   if (state == nullptr || !decode(reader, condition) || !decode(reader, operations) ||
-      !decode(reader, lines) || condition > Condition::absent)
+      !decode(reader, lines))
     return false;
+  if (condition > Condition::absent) {
+    failed = static_cast<Failed>(static_cast<std::uint8_t>(condition) - last_condition);
+    condition = Condition::down;
+    if (failed > Failed::stays_down) return false;
+  }
   timers.resize(count_in(reader));
   for (PendingTimer& pending : timers) {
     pending.timer = read_value(types.timer, reader);

@@ -27,10 +27,14 @@ bool may_fire(const std::vector<PendingTimer>& timers, std::size_t which);
 // that equal states look equal. Of others it is kept.
 void order_timers(const ValueType& timer, std::vector<PendingTimer>& timers);
 
+// Whether a node is down because of an unhandled failure, and what becomes of it then.
+enum class Failed : std::uint8_t { no, restarts, stays_down };
+
 struct NodeState {
   Content state;
   std::vector<PendingTimer> timers;
   Condition condition = Condition::up;
+  Failed failed = Failed::no;
   std::uint32_t operations = 0;  // invoked so far
   std::uint32_t lines = 0;       // of the script for this node, that have happened
   // Where that is bounded: how often each timer has run out, by the hash of its content.

@@ -124,7 +124,7 @@ bool WorldModel::for_each_act(const State& state, Memory& memory, Wants wants, V
   const bool limits_down = down_at_once_ != faults_max;
   if (may_crash && limits_down) {
     const auto is_down = [](const HashedNodeState* node) {
-      return node != nullptr && node->condition == Condition::down;
+      return node != nullptr && node->condition == Condition::down && node->failed == Failed::no;
     };
     may_crash = static_cast<std::uint32_t>(std::count_if(nodes.begin(), nodes.end(), is_down)) <
                 down_at_once_;
@@ -230,7 +230,9 @@ bool WorldModel::for_each_act(const State& state, Memory& memory, Wants wants, V
     if (node.lines < lines_[i].size()) happens(Kind::line, Cause::line, 0, state.faults);
     if (up && may_crash && (never_crash_ >> i & 1) == 0)
       happens(Kind::crash, Cause::crash, 0, with(Counted::crashes));
-    if (node.condition == Condition::down && (never_restart_ >> i & 1) == 0)
+    const bool may_restart = node.failed == Failed::no ? (never_restart_ >> i & 1) == 0
+                                                       : node.failed == Failed::restarts;
+    if (node.condition == Condition::down && may_restart)
       happens(Kind::restart, Cause::restart, 0, state.faults);
   }
   return whole;

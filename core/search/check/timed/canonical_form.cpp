@@ -150,7 +150,8 @@ void CanonicalForm::hash_nodes() {
   for (NodeId id{0}; id.value < std::ssize(state_.nodes); ++id.value) {
     const TimedNode& node = state_.node(id);
     const bool is_finished = is_finished_client(id);
-    const std::uint64_t flags = static_cast<std::uint64_t>(node.condition) << 1 | node.has_run;
+    const std::uint64_t flags = std::uint64_t{node.has_failed} << 3 |
+                                static_cast<std::uint64_t>(node.condition) << 1 | node.has_run;
     sum += hash_of_numbers(is_finished ? 0 : hash_of_value(node.state),
                            std::uint64_t{node.operations} << 32 | label(id) << 8 | flags,
                            node.drift_ppm, node.wall_step_us);

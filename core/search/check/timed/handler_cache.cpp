@@ -56,6 +56,7 @@ void add_shape(Hasher& shape, const WorldTypes& types, const void* state,
     add_without_numbers(shape, inspect({}, *types.message.schema, send.message.get(), {}));
   }
   shape.integer(effects.sends.size());
+  if (effects.downtime_us) encode(shape, *effects.downtime_us);
   for (const ErasedEffects::Timer& timer : effects.timers) {
     encode(shape, timer.is_set);
     shape.integer(label_of(types.timer, timer.timer.get()));
@@ -151,7 +152,8 @@ const HandlerOutcome* HandlerCache::pure_read(const HandlerCall& read, const Tim
   const LocalNames names(node.state.names, read.content.names);
   const bool is_pure = outcome.name_count <= names.size() &&
                        names.global(outcome.state).is(node.state) && outcome.timers.empty() &&
-                       outcome.history.empty() && outcome.operations == node.operations;
+                       outcome.history.empty() && outcome.operations == node.operations &&
+                       !outcome.downtime_us;
   return is_pure ? &outcome : nullptr;
 }
 
@@ -198,6 +200,7 @@ HandlerOutcome HandlerCache::outcome_of(NodeId node, Content state, ErasedEffect
   outcome.state = store(types.node, std::move(state), node, numbering, own);
   outcome.is_suspended = value(outcome.state, own).is_suspended;
   outcome.work_us = effects.work_us;
+  outcome.downtime_us = effects.downtime_us;
   ByteWriter writer;
   write_fields(writer, outcome.state);
   encode(writer, outcome.work_us);
@@ -225,6 +228,7 @@ HandlerOutcome HandlerCache::outcome_of(NodeId node, Content state, ErasedEffect
     });
   }
   for (const HistoryEffect& effect : effects.history) write_effect(writer, effect);
+  if (outcome.downtime_us) encode(writer, *outcome.downtime_us);
   outcome.name_count = numbering.size();
   outcome.history = std::move(effects.history);
   Hasher hasher;
@@ -304,6 +308,11 @@ void HandlerCache::check_preconditions(const HandlerResult& result, const TimedN
         std::any_of(outcome.timers.begin(), outcome.timers.end(), is_shared))
       note_stateful(result.node, own);
     if (outcome.work_us > 0) own.refuted |= Reduction::needless_timeouts;
+    // A crash ends the node's other handlers too, so no step of the node is independent of them.
+    if (outcome.downtime_us) {
+      own.nodes.stateful |= bit_of(result.node);
+      own.refuted |= Reduction::atomic_calls;
+    }
     if (state.fields_name_instance && has_bit(plan_.reductions.nodes.read, result.node))
       own.refuted |= Reduction::symmetry;
     for (const HandlerOutcome::Send& send : outcome.sends) {

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/search/check/model/client_history.h"
@@ -46,6 +47,7 @@ struct HandlerOutcome {
   std::size_t name_count = 0;
   std::uint32_t operations = 0;
   Time work_us = 0;
+  std::optional<Time> downtime_us;  // if an unhandled failure crashes the node
   std::vector<Send> sends;
   std::vector<TimerChange> timers;
   std::vector<HistoryEffect> history;

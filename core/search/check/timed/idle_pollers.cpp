@@ -89,7 +89,8 @@ class Poller {
     if (!result.is_determined()) return std::nullopt;
     HandlerOutcome outcome = result.outcomes.front();
     LocalNames names(state.names, call.content.names);
-    if (!outcome.history.empty() || !names.extend(outcome.name_count, branch_.state))
+    if (!outcome.history.empty() || outcome.downtime_us ||
+        !names.extend(outcome.name_count, branch_.state))
       return std::nullopt;
     outcome.state = names.global(outcome.state);
     for (HandlerOutcome::Send& send : outcome.sends) send.content = names.global(send.content);

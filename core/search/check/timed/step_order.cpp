@@ -45,8 +45,8 @@ bool restarts_quietly(const TimedSystem& system, const TimedNode& crashed, NodeI
       system.handlers.call({node, Happening::Kind::restart, nobody}, crashed, 0, 0, tables);
   const auto is_quiet = [&](const HandlerOutcome& outcome) {
     return outcome.sends.empty() && outcome.timers.empty() && outcome.history.empty() &&
-           outcome.work_us == 0 && outcome.operations == crashed.operations &&
-           outcome.state.is({crashed.state.key});
+           outcome.work_us == 0 && !outcome.downtime_us &&
+           outcome.operations == crashed.operations && outcome.state.is({crashed.state.key});
   };
   return !restart.reads_clock &&
          std::all_of(restart.outcomes.begin(), restart.outcomes.end(), is_quiet);

@@ -77,7 +77,7 @@ struct PendingEvent {
     request,  // only in an inbox
     wake,     // the node finishes its work, and takes the next event from its inbox
     resume,   // ends an injected pause
-    restart,  // ends an injected crash
+    restart,  // ends an injected crash, or one by an unhandled failure
     crash,    // the next injected crash, of any node
   };
   Kind kind{};
@@ -103,11 +103,12 @@ struct PendingEvent {
 struct TimedNode {
   NamedValue state;
   Condition condition = Condition::absent;
-  bool has_run = false;  // whether its next start is a restart
+  bool has_run = false;     // whether its next start is a restart
+  bool has_failed = false;  // it is down because of an unhandled failure
   std::uint32_t operations = 0;
   std::int64_t drift_ppm = 0;  // at the start of the run
   Time wall_step_us = 0;       // the sum of the injected clock steps
-  FIELDS(state, condition, has_run, operations, drift_ppm, wall_step_us)
+  FIELDS(state, condition, has_run, has_failed, operations, drift_ppm, wall_step_us)
 };
 
 // An async handler in progress on a stateless node: the node's state if nothing else ran there.

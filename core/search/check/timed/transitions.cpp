@@ -50,10 +50,11 @@ void postpone(Zone& zone, PendingEvent& event, Time by_us) {
   if (event.at != no_variable) event.at = zone.add(event.at, by_us, by_us);
 }
 
+// A node that an unhandled failure has crashed does not count towards the limits on faults.
 std::uint32_t count_nodes(const TimedState& state, Condition condition) {
-  return static_cast<std::uint32_t>(
-      std::count_if(state.nodes.begin(), state.nodes.end(),
-                    [&](const TimedNode& node) { return node.condition == condition; }));
+  return static_cast<std::uint32_t>(std::count_if(
+      state.nodes.begin(), state.nodes.end(),
+      [&](const TimedNode& node) { return node.condition == condition && !node.has_failed; }));
 }
 
 bool is_running(const TimedNode& node) {
@@ -301,10 +302,17 @@ class Expansion {
     go_down(branch, node, Condition::down);
   }
 
-  void go_down(Branch& branch, NodeId id, Condition condition) {
+  void crash_by_failure(Branch& branch, NodeId node, Time downtime_us) {
+    if (downtime_us != never_us)
+      add_event(branch, PendingKind::restart, node, downtime_us, downtime_us);
+    go_down(branch, node, Condition::down, true);
+  }
+
+  void go_down(Branch& branch, NodeId id, Condition condition, bool has_failed = false) {
     TimedState& state = branch.state;
     TimedNode& node = state.node(id);
     node.condition = condition;
+    node.has_failed = has_failed;
     node.state = system_.handlers.state_after_crash(id, node.state, tables_);
     std::erase_if(state.tasks, [&](const Task& task) { return task.node == id; });
     const HistoryEffect crash{HistoryEffect::Kind::crash, 0, {}, Outcome::unknown, 0};
@@ -339,6 +347,7 @@ class Expansion {
     erase_event(branch.state, PendingKind::restart, id);
     TimedNode& node = branch.state.node(id);
     node.condition = Condition::up;
+    node.has_failed = false;
     const bool restarts = std::exchange(node.has_run, true);
     run_handler(branch, {id, restarts ? Happening::Kind::restart : Happening::Kind::start, nobody});
   }
@@ -382,7 +391,9 @@ class Expansion {
       erase_event(branch.state, PendingKind::restart, id);
       return go_down(branch, id, Condition::absent);
     }
-    if ((action == Action::restart && condition == Condition::down) ||
+    const bool may_restart =
+        condition == Condition::down && (!node.has_failed || entry.input.by_hand);
+    if ((action == Action::restart && may_restart) ||
         (action == Action::join && condition == Condition::absent))
       return come_up(branch, id);
     if (action == Action::pause && condition == Condition::up) node.condition = Condition::paused;
@@ -628,7 +639,9 @@ class Expansion {
   void send(Branch& branch, NodeId from, const HandlerOutcome& outcome, const LocalNames& names,
             std::size_t index) {
     if (is_stopped_) return;
-    if (index == outcome.sends.size()) return finish(branch);
+    if (index == outcome.sends.size())
+      return outcome.downtime_us ? crash_by_failure(branch, from, *outcome.downtime_us)
+                                 : finish(branch);
     using Fate = TimedStep::Fate;
     const HandlerOutcome::Send& sent = outcome.sends[index];
     const auto send_rest = [&](Branch& rest) { send(rest, from, outcome, names, index + 1); };
