@@ -123,7 +123,7 @@ int check_command(const CheckArguments& arguments) {
   const auto on_progress = [&](const check::Progress& progress) { line.show(progress); };
   options.on_found = [&](const check::CheckedProperty& one) { line.found(one); };
   std::optional<Interruptible> interruptible(std::in_place);
-  const auto explore = [&] { return explore_setup(scenario.setup, options, control, on_progress); };
+  const auto explore = [&] { return run_check_plan(plan.value(), control, on_progress); };
   Result<check::CheckReport> made = explore();
   const bool may_have_changed =
       !scenario.claims.empty() || scenario.fault_model || was_corrected(scenario.setup.code);

@@ -110,7 +110,7 @@ Result<JobResult> explore(const JobRequest& request, const SearchControl& contro
   FoundSoFar found(scenario, teller);
   options.on_found = [&](const check::CheckedProperty& property) { found.add(property); };
   const Result<check::CheckReport> made =
-      explore_setup(scenario.setup, options, control, [&](const check::Progress& progress) {
+      run_check_plan(plan.value(), control, [&](const check::Progress& progress) {
         JobProgress at;
         at.done = progress.distinct;
         at.steps = progress.generated;

@@ -1,6 +1,7 @@
 #include "core/verify/evidence.h"
 
 #include "core/base/assert.h"
+#include "core/verify/findings/model_gate.h"
 
 namespace netsplit {
 namespace {
@@ -85,6 +86,7 @@ EvidenceVerdict verdict_from(const Evidence& evidence) {
   if (evidence.kind == PropertyKind::sometimes && evidence.runs() > 0) return {Is::reached};
   if (!evidence.obstacle.empty()) return {Is::not_tested, evidence.obstacle};
   if (is_exhaustive(evidence)) return {Is::holds};
+  if (evidence.breach) return {Is::not_tested, outside_model_phrase(*evidence.breach)};
   if (Phrase why = weakness_of_sample(evidence); !why.empty())
     return {Is::not_tested, std::move(why)};
   return {Is::no_violation};

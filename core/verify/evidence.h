@@ -79,6 +79,9 @@ struct Evidence {
   std::optional<Proof> untimed_part;
   // A model checker violates it, but no timed run inside the fault model has confirmed that.
   bool has_unconfirmed_path = false;
+  // A search that should stay inside the fault model has violated it in a run that does not. That
+  // search then leaves the property alone, so the samples of the others are not enough for a pass.
+  std::optional<check::ModelBreach> breach;
   // A run seems stuck, but the code may only be waiting for a time of day.
   bool may_wait_for_time_of_day = false;
   // A long timer until which the property was false in a run after its fault had ended.

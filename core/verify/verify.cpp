@@ -17,6 +17,7 @@
 #include "core/scenario/unhandled_failures.h"
 #include "core/search/fuzz/long_run.h"
 #include "core/verify/drivers/check_search.h"
+#include "core/verify/findings/model_gate.h"
 #include "core/verify/variations/variation_stage.h"
 #include "core/verify/verify_findings.h"
 #include "core/verify/verify_model_checks.h"
@@ -464,8 +465,9 @@ class Verifier {
     }
     if (!finding) return;
     VerifiedProperty& property = *findings_.find(finding->property);
-    if (!findings_.offer(property, std::move(finding->setup), source))
-      property.obstacle = phrase("a run violated it, but did not do so again");
+    if (findings_.offer(property, std::move(finding->setup), source)) return;
+    property.obstacle = property.breach ? outside_model_phrase(*property.breach)
+                                        : phrase("a run violated it, but did not do so again");
   }
 
   // Returns whether the run without faults violates a further property long after the scenario.

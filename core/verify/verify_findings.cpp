@@ -19,6 +19,7 @@
 #include "core/search/fuzz/shrink_finding.h"
 #include "core/verify/drivers/check_search.h"
 #include "core/verify/findings/fault_address.h"
+#include "core/verify/findings/model_gate.h"
 #include "core/verify/variations/run_differences.h"
 
 namespace netsplit {
@@ -69,16 +70,8 @@ VerifyFindings::VerifyFindings(const Scenario& scenario, VerifyReport& report,
       control_(control.with_grace_period()),
       on_shrink_(std::move(on_shrink)),
       explain_(std::move(explain)) {
-  check::FaultModel others = check::default_fault_model();
-  if (const std::optional<check::FaultModel>& model = scenario.fault_model) {
-    rules_.emplace_back(*model, scenario.setup);
-    // The properties that do not need the model must also tolerate the disk faults that it lists.
-    for (const check::FaultKind kind :
-         {check::FaultKind::lost_disk, check::FaultKind::unsynced_writes}) {
-      if (model->allows(kind)) others.kinds[static_cast<std::size_t>(kind)].emplace();
-    }
-  }
-  rules_.emplace_back(std::move(others), scenario.setup);
+  if (scenario.fault_model) rules_.emplace_back(*scenario.fault_model, scenario.setup);
+  rules_.emplace_back(unconditional_model(scenario), scenario.setup);
 }
 
 VerifyFindings VerifyFindings::for_variation(const Scenario& varied, VerifyReport& report) const {
@@ -87,11 +80,18 @@ VerifyFindings VerifyFindings::for_variation(const Scenario& varied, VerifyRepor
   return findings;
 }
 
-void VerifyFindings::adopt(VerifiedProperty& property, Counterexample counterexample) {
-  if (property.counterexample && property.counterexample->faults <= counterexample.faults) return;
+bool VerifyFindings::adopt(VerifiedProperty& property, Counterexample counterexample) {
+  const Setup& run = counterexample.found.scenario.setup;
+  if (const auto breach = breach_in_counterexample(rules_of(property), run, property.kind)) {
+    property.breach = breach;
+    return false;
+  }
+  if (property.counterexample && property.counterexample->faults <= counterexample.faults)
+    return true;
   property.proof.reset();  // it was about another start time, and is not wrong
   property.counterexample = std::move(counterexample);
   simplifiable_.erase(&property);
+  return true;
 }
 
 VerifiedProperty* VerifyFindings::find(std::string_view name) {
@@ -161,7 +161,7 @@ void VerifyFindings::judge_other_properties(const VerifiedProperty& violated) {
   for (VerifiedProperty& other : report_.properties) {
     if (is_unsettled(other) && other.kind == PropertyKind::always &&
         counterexample.found.properties[other.place].standing == PropertyStatus::violated &&
-        !rules_of(other).exceeded_by(shown))
+        !breach_in_counterexample(rules_of(other), shown, other.kind))
       accept(other, shown, counterexample.source);
   }
   // A drifting clock would never return to normal in the continued run.
@@ -173,7 +173,7 @@ void VerifyFindings::judge_other_properties(const VerifiedProperty& violated) {
   for (VerifiedProperty& other : report_.properties) {
     if (is_unsettled(other) && (faults_end || other.kind == PropertyKind::always) &&
         replay->properties()[other.place].standing == PropertyStatus::violated &&
-        !rules_of(other).exceeded_by(run, replay->counters()) &&
+        !rules_of(other).breach_in(run, other.kind, replay->counters()) &&
         !may_lack_requests(scenario_.setup, {other.name, other.kind, run}, control_) &&
         confirm(other, run))
       accept(other, run, counterexample.source);
@@ -183,14 +183,22 @@ void VerifyFindings::judge_other_properties(const VerifiedProperty& violated) {
 bool VerifyFindings::accept(VerifiedProperty& property, Setup run, Counterexample::Source source) {
   const check::FaultRules& rules = rules_of(property);
   // A run that follows an untimed path has many delays, most of which do not matter.
-  const bool is_inside = !rules.exceeded_by(run);
+  const std::optional<check::ModelBreach> breach =
+      breach_in_counterexample(rules, run, property.kind);
   check::Shrunk needed =
-      shrink_counterexample(scenario_.setup, is_inside ? &rules : nullptr,
-                            {property.name, property.kind, std::move(run)}, control_, on_shrink_);
-  run = std::move(needed.setup);
+      shrink_counterexample(scenario_.setup, breach ? nullptr : &rules,
+                            {property.name, property.kind, run}, control_, on_shrink_);
+  if (!breach_in_counterexample(rules, needed.setup, property.kind)) {
+    run = std::move(needed.setup);
+  } else if (breach) {
+    // A path of the untimed check knows no durations, so it is often outside.
+    if (source != Counterexample::Source::untimed_check) property.breach = breach;
+    return false;
+  } else {
+    needed.finished = false;  // the shrinker's mistake must not hide the violation
+  }
   const std::unique_ptr<Session> replay = make_session(run).value();
   replay->run_unrecorded(std::make_shared<const Setup>(run));
-  if (rules.exceeded_by(run, replay->counters())) return false;
 
   Result<FoundScenario> found =
       found_scenario(scenario_, run, shrunk_title(scenario_, property.name),

@@ -37,7 +37,8 @@ class VerifyFindings {
   // properties.
   bool offer(VerifiedProperty& property, Setup run, Counterexample::Source source);
   // Keeps the simpler of the present counterexample and this one, which has other start times.
-  void adopt(VerifiedProperty& property, Counterexample counterexample);
+  // Returns false if it is outside the fault model.
+  bool adopt(VerifiedProperty& property, Counterexample counterexample);
   // Keeps the stronger of this proof and the property's present one.
   void offer(VerifiedProperty& property, Proof proof) const;
   // The model checkers then start again, or give up if they have already done so.

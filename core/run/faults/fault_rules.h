@@ -10,6 +10,7 @@
 
 #include "core/run/counters.h"
 #include "core/run/fault_model.h"
+#include "core/run/property.h"
 #include "core/run/setup.h"
 
 namespace netsplit::check {
@@ -48,6 +49,24 @@ struct FaultAllowance {
   std::set<NodeId> spared;  // the nodes that the fault cannot strike
 };
 
+// A rule of the fault model that a run breaks. docs/faults.md lists the rules.
+struct ModelBreach {
+  enum class Rule : std::uint8_t {
+    kind,        // the model does not allow this kind of fault
+    node,        // `nodes`
+    count,       // `max_count`
+    at_once,     // `max_at_once`
+    duration,    // `max_duration`
+    rate,        // `max_ppm`
+    permanence,  // a crashed node restarts although crashes are permanent
+    end,         // the fault has not ended when liveness is judged
+    order,       // a message overtakes another one on a FIFO link
+  };
+  FaultKind kind{};
+  Rule rule{};
+  friend bool operator==(const ModelBreach&, const ModelBreach&) = default;
+};
+
 class FaultRules {
  public:
   // `own` is the scenario's setup, whose schedule and network always belong to the model.
@@ -60,25 +79,31 @@ class FaultRules {
   // Whether the scenario's own links lose or duplicate messages at random.
   bool happens_by_chance(FaultKind kind) const { return (by_chance_ & set_of(kind)) != 0; }
 
-  // The first kind of fault with which `run` exceeds the model, if there is one.
+  // The first rule that `run` breaks as evidence about a property of this kind. This is the only
+  // test of a run against the model. It reads the schedule and the model, and trusts no generator.
   // Requires: `run` has the nodes and the links of the scenario's own setup.
   // `counters` are those at the end of the run.
+  std::optional<ModelBreach> breach_in(const Setup& run, PropertyKind judged,
+                                       const Counters& counters = {}) const;
+  // The same for a run that may yet continue, so that its faults need not have ended.
   std::optional<FaultKind> exceeded_by(const Setup& run, const Counters& counters = {}) const;
   // The kinds of fault that `run` adds to the scenario. Requires: the run is inside the model.
   FaultSet injected_in(const Setup& run) const;
+  // A shrinker that may also change the scenario's nodes and own faults must stay inside this
+  // model. It lets no outages last longer or overlap more than both this model and `run` do.
+  FaultModel model_for_shrinking(const Setup& run) const;
   // Whether a `delay` entry only selects one of the latencies that the scenario's links have. The
   // timed check writes such entries for links that it has fixed at their minimum latency.
   bool is_normal_latency(const Setup& run, const Input& entry) const;
 
  private:
-  class Walk;
-
-  bool is_own(const Input& entry) const;
+  class Walk;  // see fault_walk.cpp
 
   FaultModel model_;
   std::array<std::vector<bool>, fault_kinds> nodes_;
   std::vector<Input> own_faults_;
   std::vector<LinkSpec> own_links_;  // the network's settings, then those of each exception
+  Time own_end_us_ = 0;
   FaultSet by_chance_ = 0;
 };
 

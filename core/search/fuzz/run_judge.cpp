@@ -60,6 +60,9 @@ void RunJudge::finish(const Session& session, JudgedRun& run) const {
       result = Judged::undecided;
   }
   if (!run.finding) look_for_violation(session, run);
+  // A run outside the model is no evidence for a pass, whatever its generator has intended.
+  if (model_ && run.is_inside_model)
+    run.is_inside_model = !model_->exceeded_by(session.setup(), session.counters());
   for (const check::SweptProperty& property : judged_) {
     Judged& result = run.results[property.place];
     if (property.needs_model && !run.is_inside_model && result == Judged::satisfied)
@@ -105,7 +108,8 @@ bool RunJudge::look_for_violation(const Session& session, JudgedRun& run) const 
   for (const check::SweptProperty& property : judged_) {
     const PropertyState& state = session.properties()[property.place];
     if (state.standing != PropertyStatus::violated) continue;
-    if (property.needs_model && model_->exceeded_by(session.setup(), session.counters())) continue;
+    const check::FaultRules& rules = property.needs_model ? *model_ : any_fault_;
+    if (rules.breach_in(session.setup(), property.kind, session.counters())) continue;
     if (property.kind == PropertyKind::finally && !is_stuck(session, property.place, run)) continue;
     Setup setup = session.setup();
     if (property.kind == PropertyKind::always)

@@ -144,7 +144,7 @@ bool tidy_finding(check::Shrinker& shrinker, const Setup& own, const check::Faul
     };
     return (has_links_of(own) || has_links_of(found)) &&
            std::none_of(own.script.begin(), own.script.end(), is_missing) &&
-           (rules == nullptr || !rules->exceeded_by(candidate, counters));
+           (rules == nullptr || !rules->breach_in(candidate, shrinker.kind(), counters));
   };
   plan.runs_max = shrink_runs_max;
   plan.work_max = shrink_work_max;

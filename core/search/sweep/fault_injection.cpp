@@ -4,7 +4,6 @@
 #include <bit>
 #include <set>
 
-#include "core/base/lists.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/random_requests.h"
 #include "core/search/sweep/varied_script.h"
@@ -215,8 +214,7 @@ class Storm {
       cut = cut || cuts_links(input.action);
       if (input.action == Action::pause) note(paused);
       if (input.action == Action::clock_drift) note(drifting);
-      if (!takes_node_down(input.action)) continue;
-      if (!plan_.permanent_crashes || contains(usual_.script, input)) note(down);
+      if (takes_node_down(input.action) && !plan_.permanent_crashes) note(down);
     }
     if (cut) {
       Input heal;

@@ -123,11 +123,13 @@ std::uint64_t Sweep::behaviour() const {
 }
 
 bool Sweep::leaves_model(std::uint64_t seed, const Setup& run, const Counters& counters) const {
-  if (!plan_.vary_script) return model_ && model_->exceeded_by(run, counters);
+  // Every run of a sweep is judged for liveness too.
+  constexpr PropertyKind judged = PropertyKind::finally;
+  if (!plan_.vary_script) return model_ && model_->breach_in(run, judged, counters);
   // The script's faults remain the scenario's own when they are moved.
   Setup own = setup_;
   own.script = varied_script(setup_, plan_, seed);
-  return FaultRules(*model(), own).exceeded_by(run, counters).has_value();
+  return FaultRules(*model(), own).breach_in(run, judged, counters).has_value();
 }
 
 SweptBlock Sweep::run_block(const SeedRange& seeds, std::uint64_t block,

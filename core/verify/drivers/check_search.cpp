@@ -12,6 +12,7 @@
 #include "core/sim/activity/activity.h"
 #include "core/verify/drivers/checking_setup.h"
 #include "core/verify/findings/found_scenario.h"
+#include "core/verify/findings/model_gate.h"
 
 namespace netsplit {
 namespace {
@@ -85,6 +86,36 @@ check::CheckOptions unrelaxed_options_of(const Scenario& scenario, bool timed) {
   check::allow_faults(options, check::FaultRules(model, scenario.setup), scenario.setup);
   if (!applies_to_check(scenario, timed)) options.never_crash.clear();
   return options;
+}
+
+// The window's requests spell out the default bounds.
+bool replaces_fault_bounds(const CheckRequest& request, const CheckRequest& defaults) {
+  using R = CheckRequest;
+  for (CheckRequest::Bound R::*bound :
+       {&R::drops, &R::duplicates, &R::crashes, &R::pauses, &R::delays, &R::clock_steps,
+        &R::drift_ppm, &R::max_pause_us, &R::max_latency_us, &R::clock_step_us}) {
+    if (request.*bound && request.*bound != defaults.*bound) return true;
+  }
+  return false;
+}
+
+// In the untimed check, any step can be arbitrarily late.
+check::FaultModel without_time(check::FaultModel model) {
+  for (std::optional<check::FaultBounds>& bounds : model.kinds) {
+    if (bounds && bounds->max_duration_us != 0) bounds->max_duration_us.reset();
+  }
+  for (const check::FaultKind kind : {check::FaultKind::reorder, check::FaultKind::pause})
+    model.kinds[static_cast<std::size_t>(kind)].emplace();
+  return model;
+}
+
+std::optional<check::ModelBreach> breach_in_path(const CheckPlan& plan,
+                                                 const check::CheckedProperty& property) {
+  if (!plan.model || !plan.model->covers(property.name) || !property.way ||
+      property.standing != PropertyStatus::violated)
+    return std::nullopt;
+  return breach_in_counterexample({*plan.model, plan.scenario.setup}, property.way->setup,
+                                  property.kind);
 }
 
 }  // namespace
@@ -190,8 +221,33 @@ Result<CheckPlan> plan_check(Scenario scenario, const CheckRequest& request) {
   } else {
     relax_crash_limits(options, scenario.setup);
   }
+  if (applies_to_check(scenario, timed) &&
+      !replaces_fault_bounds(request, default_check_request(scenario, timed)))
+    plan.model = timed ? *scenario.fault_model : without_time(*scenario.fault_model);
   plan.scenario = std::move(scenario);
   return plan;
+}
+
+Result<check::CheckReport> run_check_plan(const CheckPlan& plan, const SearchControl& control,
+                                          const check::ReportProgress& on_progress) {
+  check::CheckOptions options = plan.options;
+  options.on_found = [&](const check::CheckedProperty& found) {
+    if (plan.options.on_found && !breach_in_path(plan, found)) plan.options.on_found(found);
+  };
+  Result<check::CheckReport> made =
+      explore_setup(plan.scenario.setup, options, control, on_progress);
+  if (!made) return made;
+  for (check::CheckedProperty& property : made.value().properties) {
+    const std::optional<check::ModelBreach> breach = breach_in_path(plan, property);
+    if (!breach) continue;
+    made.value().limits.push_back(phrase("{} is undecided, because {}.",
+                                         {supplied(property.name), outside_model_phrase(*breach)}));
+    property.standing = PropertyStatus::open;
+    property.way.reset();
+    property.witness = {};
+    property.violated_in_own_run = false;
+  }
+  return made;
 }
 
 check::FaultSet faults_left_out(const Scenario& scenario, const check::CheckOptions& options) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/fields.h"
+#include "core/scenario/registry.h"
 #include "core/scenario/scenario.h"
 #include "core/search/check/check.h"
 #include "core/verify/drivers/headless_run.h"
@@ -47,15 +48,22 @@ std::span<const CheckBound> check_bounds();
 // A request that spells out the scenario's default numbers of faults and of timer firings.
 CheckRequest default_check_request(const Scenario& scenario, bool timed);
 
-// Pass `scenario.setup` and `options` to explore_setup.
 struct CheckPlan {
   Scenario scenario;  // the small setup, or with a later end, if the request calls for that
   check::CheckOptions options;
   Phrase small_setup;                   // its description; empty without `small`
   std::vector<std::string> overridden;  // the parameters that the small setup changes
+  // The faults that a counterexample may have. There is no such model if the check ignores the
+  // scenario's, or if an option has replaced one of its bounds.
+  std::optional<check::FaultModel> model;
 };
 // Errors: a bound is out of range or belongs to the other kind of check; there is no small setup.
 Result<CheckPlan> plan_check(Scenario scenario, const CheckRequest& request);
+
+// Runs the check. A property whose counterexample is outside the plan's model stays undecided.
+// Errors: those of explore_setup.
+Result<check::CheckReport> run_check_plan(const CheckPlan& plan, const SearchControl& control,
+                                          const check::ReportProgress& on_progress = {});
 
 // The default options of the timed check, for the scenario with its end unchanged.
 check::CheckOptions timed_check_options_of(const Scenario& scenario);

@@ -6,6 +6,7 @@
 #include "core/base/lists.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/unhandled_failures.h"
+#include "core/verify/findings/model_gate.h"
 
 namespace netsplit {
 namespace {
@@ -35,11 +36,15 @@ Result<FuzzCounterexample> shrunk_counterexample(const Scenario& scenario,
                                                  const SearchControl& control,
                                                  const check::OnShrink& on_shrink) {
   const fuzz::Finding& finding = *outcome.report.finding;
-  std::optional<check::FaultRules> rules;
-  if (scenario.fault_model && scenario.fault_model->covers(finding.property))
-    rules.emplace(*scenario.fault_model, scenario.setup);
-  const check::Shrunk shrunk = fuzz::shrink_finding(scenario.setup, rules ? &*rules : nullptr,
-                                                    finding, make_session, control, on_shrink);
+  const check::FaultRules rules = rules_for(scenario, finding.property);
+  if (const auto breach = breach_in_counterexample(rules, finding.setup, finding.kind))
+    return Error{supplied(finding.property) + ": " + outside_model_phrase(*breach)};
+  check::Shrunk shrunk =
+      fuzz::shrink_finding(scenario.setup, &rules, finding, make_session, control, on_shrink);
+  // The shrinker's mistake must not hide the violation.
+  if (breach_in_counterexample(rules, shrunk.setup, finding.kind)) {
+    shrunk = {finding.setup, shrunk.runs, false};
+  }
   Result<FoundScenario> found =
       found_scenario(scenario, shrunk.setup, shrunk_title(scenario, finding.property),
                      finding.kind == PropertyKind::always);

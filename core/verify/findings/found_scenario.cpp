@@ -5,7 +5,9 @@
 
 #include "core/library/share_link_check.h"
 #include "core/programs/recording/recording.h"
+#include "core/run/faults/fault_rules.h"
 #include "core/scenario/registry.h"
+#include "core/scenario/script_file.h"
 #include "core/verify/drivers/headless_run.h"
 
 namespace netsplit {
@@ -20,6 +22,23 @@ Result<std::string> first_violated(const Scenario& scenario, const SearchControl
       return std::string(state.name);
   }
   return Error{phrase("this run violates no property, so there is nothing to shrink")};
+}
+
+// A finding has no fault model of its own, but its script may declare one.
+std::optional<check::FaultModel> model_behind(const Scenario& scenario) {
+  if (scenario.fault_model || scenario.setup.code.text == nullptr) return scenario.fault_model;
+  const Result<Scenario> declared = scenario_of_script(*scenario.setup.code.text, {});
+  return declared ? declared.value().fault_model : std::nullopt;
+}
+
+// Removing a restart or a heal, or moving a fault, can make an outage longer than the model allows.
+void keep_inside_model(check::ShrinkPlan& plan, const check::FaultModel& model, const Setup& run) {
+  plan.allows = [widened = check::FaultRules(model, run).model_for_shrinking(run)](
+                    const Setup& candidate, const Counters& counters) {
+    Setup without_faults = candidate;
+    without_faults.script.clear();
+    return !check::FaultRules(widened, without_faults).exceeded_by(candidate, counters);
+  };
 }
 
 }  // namespace
@@ -113,6 +132,8 @@ Result<ShrunkScenario> shrink_scenario(const Scenario& scenario, std::string pro
   }
   check::ShrinkPlan plan = check::plan_for_scenario();
   plan.control = control;
+  if (const auto model = model_behind(scenario); model && model->covers(property))
+    keep_inside_model(plan, *model, scenario.setup);
   Result<check::Shrunk> shrunk =
       check::shrink(scenario.setup, property, make_session, plan, on_shrink);
   if (!shrunk) return shrunk.failure();

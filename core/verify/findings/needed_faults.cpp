@@ -68,7 +68,7 @@ class FaultPasses {
           &Self::round_lengths, &Self::remove_all_unneeded, &Self::restore_end})
       plan.passes.emplace_back([this, pass](check::Shrinker&) { (this->*pass)(); });
     plan.allows = [this](const Setup& run, const Counters& counters) {
-      return rules_ == nullptr || !rules_->exceeded_by(run, counters);
+      return rules_ == nullptr || !rules_->breach_in(run, shrinker_.kind(), counters);
     };
     shrinker_.apply(plan);
   }

@@ -1,13 +1,15 @@
 #include "core/verify/findings/saved_finding.h"
 
 #include <algorithm>
-#include <memory>
 #include <optional>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faults/fault_rules.h"
 #include "core/scenario/registry.h"
+#include "core/search/check/checked_protocol.h"
+#include "core/verify/findings/model_gate.h"
 
 namespace netsplit {
 namespace {
@@ -49,15 +51,10 @@ bool is_inside_model(const Scenario& design, const std::string& property, const 
   if (run.nodes != design.setup.nodes || run.links.size() != design.setup.links.size())
     return false;
   if (!design.fault_model || !design.fault_model->covers(property)) return true;
-  const check::FaultRules rules(*design.fault_model, design.setup);
-  // The counters matter only under a raised loss or duplication rate.
-  const auto changes_link = [](const Input& entry) { return entry.action == Action::link; };
-  if (!has_other_links(run, design.setup) &&
-      std::none_of(run.script.begin(), run.script.end(), changes_link))
-    return !rules.exceeded_by(run);
-  const std::unique_ptr<Session> replay = make_session(run).value();
-  replay->run_unrecorded(std::make_shared<const Setup>(run));
-  return !rules.exceeded_by(run, replay->counters());
+  const check::PropertyEntry* entry =
+      find_named(protocol_of(design.setup).value().checked->properties, property);
+  const PropertyKind kind = entry != nullptr ? entry->kind : PropertyKind::always;
+  return !breach_in_counterexample(rules_for(design, property), run, kind);
 }
 
 bool SavedFinding::allows(const Setup& run) const {

@@ -8,6 +8,7 @@
 #include "core/run/faulty_property.h"
 #include "core/scenario/registry.h"
 #include "core/search/fuzz/shrink_finding.h"
+#include "core/verify/findings/model_gate.h"
 #include "core/verify/variations/assumption_variations.h"
 #include "core/verify/variations/run_differences.h"
 
@@ -169,7 +170,8 @@ void VariationStage::take_turn(VariationSearch& search) {
 bool VariationStage::offer_as_written(VerifiedProperty& property, Setup run) {
   const Setup& own = findings_.scenario().setup;
   const bool has_other_defaults = std::exchange(run.defaults, own.defaults) != own.defaults;
-  if (has_other_requests(run, own) || findings_.rules_of(property).exceeded_by(run) ||
+  if (has_other_requests(run, own) ||
+      breach_in_counterexample(findings_.rules_of(property), run, property.kind) ||
       (has_other_defaults && !fuzz::is_confirmed({property.name, property.kind, run}, make_session,
                                                  control_.with_grace_period())))
     return false;
@@ -197,6 +199,7 @@ std::optional<VerifiedProperty> VariationStage::shrink_in_case(VariationSearch& 
     search.note_exception();
     return std::nullopt;
   }
+  if (property.breach) findings_.find(property.name)->breach = property.breach;
   if (!property.fails()) return std::nullopt;
   property.counterexample->workload =
       run_differences(findings_.scenario(), property.counterexample->found.scenario.setup);
@@ -212,7 +215,7 @@ void VariationStage::examine(VariationSearch& search, const fuzz::Finding& findi
     std::optional<VerifiedProperty> varied = shrink_in_case(search, finding);
     if (!varied) return;
     if (counts_as_written(search)) {
-      findings_.adopt(own, *varied->counterexample);
+      if (!findings_.adopt(own, *varied->counterexample)) return;
     } else if (!offer_as_written(own, varied->counterexample->found.scenario.setup)) {
       result.violated = std::move(varied);
       return;

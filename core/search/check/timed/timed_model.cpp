@@ -186,6 +186,7 @@ void TimedModel::for_each_transition(State state, bool logs, Memory& memory,
     continues = true;
     if (transition.state.faults.total() == system_.options.faults_in_total)
       caveats.uses_all_faults = true;
+    if (transition.exceeds_bounds) return true;
     caveats.has_parked = caveats.has_parked || transition.has_parked;
     caveats.uses_grid = caveats.uses_grid || transition.step.is_on_grid;
     if (transition.step.event.instant_causes > instant_causes_max) {

@@ -206,6 +206,8 @@ struct TimedTransition {
   // A transition can continue with further steps (step_order.h). Only a logged one keeps them all.
   std::uint32_t further_steps = 0;
   std::vector<TimedStep> earlier_steps;
+  // A scheduled fault overlaps more injected ones than the bounds allow, so this is no run.
+  bool exceeds_bounds = false;
   bool has_parked = false;  // one of its steps has parked an idle poller
   Variable first_after_timer =
       INT32_MAX;  // the zone's size when a further step first fired a timer

@@ -267,11 +267,20 @@ class Expansion {
     finish(branch);
   }
 
+  // Such an entry would end an injected crash that has to be permanent.
+  bool has_scheduled_restart(const TimedState& state, NodeId node) const {
+    const auto& entries = timetable_.entries();
+    return std::any_of(entries.begin() + state.position, entries.end(), [&](const auto& entry) {
+      return entry.input.action == Action::restart && entry.input.groups[0][0] == node;
+    });
+  }
+
   void inject_crash(const Branch& from) {
     const CheckOptions& options = system_.options;
     if (count_nodes(from.state, Condition::down) >= options.down_at_once) return;
     for (NodeId node{0}; node.value < std::ssize(from.state.nodes); ++node.value) {
       if (!is_running(from.state.node(node)) || options.never_crash.contains(node)) continue;
+      if (options.never_restart.contains(node) && has_scheduled_restart(from.state, node)) continue;
       // Without time, a crash that only ends tasks is the same as tasks that never continue.
       if (bounds_.ignores_time && has_bit(system_.plan.stateless, node)) {
         if (!restarts_quietly(system_, from.state.node(node), node, tables_))
@@ -374,6 +383,15 @@ class Expansion {
 
   // The schedule.
 
+  // The schedule's faults count towards the limits on overlaps, once such a fault is injected too.
+  bool overlaps_too_many(const TimedState& state, Action action, const TimedNode& node) const {
+    if (action == Action::crash && is_running(node) && state.faults.crashes > 0)
+      return count_nodes(state, Condition::down) >= system_.options.down_at_once;
+    if (action == Action::pause && node.condition == Condition::up && state.faults.pauses > 0)
+      return count_nodes(state, Condition::paused) >= bounds_.paused_at_once;
+    return false;
+  }
+
   void apply_entry(Branch& branch, const Timetable::Entry& entry) {
     const std::uint32_t position = branch.state.position++;
     const Action action = entry.input.action;
@@ -383,6 +401,11 @@ class Expansion {
     const NodeId id = branch.step.node = entry.input.groups[0][0];
     TimedNode& node = branch.state.node(id);
     const Condition condition = node.condition;
+    if (overlaps_too_many(branch.state, action, node)) {
+      branch.exceeds_bounds = true;
+      is_stopped_ = is_stopped_ || !emit_(branch);
+      return;
+    }
     if (action == Action::request)
       return arrive(branch, {PendingKind::request, id, nobody, {position}});
     if (action == Action::resume && condition == Condition::paused) return resume(branch, id);
