@@ -93,6 +93,19 @@ picture::Picture record_figure(Workspace& workspace, float width_css, int height
   });
 }
 
+// A diagram takes only a part of the picture, so it may have to ask for more room several times.
+picture::Picture record_grown_figure(Workspace& workspace, float width_css) {
+  constexpr int attempts_max = 8;
+  auto height_css = static_cast<float>(workspace.screen->figure_height_css());
+  for (int attempt = 1;; ++attempt) {
+    picture::Picture drawn = record_figure(workspace, width_css, static_cast<int>(height_css), true);
+    const ImVec2 growth = requested_recording_growth();
+    if ((growth.x <= 1 && growth.y <= 1) || attempt == attempts_max) return drawn;
+    width_css = std::ceil(width_css * growth.x);
+    height_css = std::ceil(height_css * growth.y);
+  }
+}
+
 }  // namespace
 
 void draw_window(Workspace& workspace, ImVec2 size, const std::function<void()>& draw_dialog) {
@@ -122,7 +135,7 @@ picture::Picture figure_picture(Workspace& workspace, float width_css) {
 picture::Picture picture_without_buttons(Workspace& workspace, float width_css) {
   constexpr int result_height_css = 4000;
   if (workspace.screen->kind() != ScreenKind::design)
-    return record_figure(workspace, width_css, workspace.screen->figure_height_css(), true);
+    return record_grown_figure(workspace, width_css);
   picture::Picture drawn = record_figure(workspace, width_css, result_height_css, true);
   float bottom = 0;
   for (const picture::Item& item : drawn.items) {

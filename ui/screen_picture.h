@@ -10,7 +10,8 @@ namespace netsplit::ui {
 
 // The screen as `?figure` shows it in a column of this width.
 picture::Picture figure_picture(Workspace& workspace, float width_css);
-// The same without its main buttons, and with all lines of a result.
+// The same without its main buttons, and with all lines of a result. The picture grows until its
+// diagram has room for every timestamp.
 picture::Picture picture_without_buttons(Workspace& workspace, float width_css);
 // The picture that the user saves, copies or prints.
 picture::Picture saved_picture(Workspace& workspace);

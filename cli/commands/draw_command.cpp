@@ -32,6 +32,7 @@ struct Plan {
   ui::Theme theme = ui::Theme::light;
   float width = 1200, height = 800;
   float scale = 2;
+  bool has_size = false;  // the user has given it
   bool is_sequence = false;
   bool is_text = false;     // Mermaid or Markdown
   std::int64_t frames = 0;  // 0: one picture
@@ -71,6 +72,7 @@ Result<Plan> plan_of(const DrawOptions& options) {
   if (!options.size.empty()) {
     const auto size = size_of(options.size);
     if (!size) return size.failure();
+    plan.has_size = true;
     plan.width = size.value().first;
     plan.height = size.value().second;
   }
@@ -127,6 +129,15 @@ Status go_to(Timeline& timeline, Time at_us, const std::optional<ShareLink>& lin
   return Done{};
 }
 
+picture::Picture drawn_run(ui::Workspace& window, const Plan& plan) {
+  picture::Picture drawn = ui::run_picture(window, plan.part, plan.width, plan.height);
+  if (plan.has_size && (drawn.width > plan.width || drawn.height > plan.height)) {
+    note("--size: the picture was enlarged to " + std::to_string(static_cast<int>(drawn.width)) +
+         "x" + std::to_string(static_cast<int>(drawn.height)) + ", so that every timestamp fits");
+  }
+  return drawn;
+}
+
 // "run.png" is "run-0007.png" as the seventh.
 std::string frame_name(const std::string& out, std::int64_t number) {
   std::string digits = std::to_string(number);
@@ -137,10 +148,14 @@ std::string frame_name(const std::string& out, std::int64_t number) {
 // From the beginning to where the window looks, as far apart as they are long.
 int draw_frames(ui::Workspace& window, const Plan& plan, const std::string& out) {
   const Time end_us = window.timeline->cursor_us();
+  // A video needs frames of one size, and the last frame has the most timestamps.
+  const picture::Picture last = drawn_run(window, plan);
   for (std::int64_t i = 0; i < plan.frames; ++i) {
     window.jump_to_time(end_us / (plan.frames - 1) * i);
     window.refresh();
-    const picture::Picture drawn = ui::run_picture(window, plan.part, plan.width, plan.height);
+    picture::Picture drawn = ui::run_picture(window, plan.part, last.width, last.height);
+    drawn.width = last.width;
+    drawn.height = last.height;
     OutputFile file;
     Status written = file.open("-o", frame_name(out, i + 1));
     if (written) written = save_picture(file, out, drawn, plan.scale);
@@ -200,10 +215,8 @@ int draw_command(const DrawOptions& options) {
   if (plan.value().frames > 0) return draw_frames(window, plan.value(), options.out);
   const Plan& how = plan.value();
   const Status written =
-      how.is_sequence
-          ? save_sequence(file, window, how, options)
-          : save_picture(file, options.out,
-                         ui::run_picture(window, how.part, how.width, how.height), how.scale);
+      how.is_sequence ? save_sequence(file, window, how, options)
+                      : save_picture(file, options.out, drawn_run(window, how), how.scale);
   if (!written) return refuse(written.error());
   note_missing_letters(options.out);
   return as_expected;
@@ -233,7 +246,8 @@ void add_draw_command(Commands& commands) {
   command.text("--theme", "THEME", options.theme, "Use light or dark colours [default: light]");
   command.text("--size", "WIDTHxHEIGHT", options.size,
                "Size in pixels [default: 1200x800 for both views, 1200x600 for network, "
-               "1200x420 for space-time; doubled for PNG]");
+               "1200x420 for space-time; doubled for PNG]. A picture grows until every timestamp "
+               "of a logical clock fits");
   command.steps(options.steps);
   command.text("--frames", "N", options.frames,
                "Draw N frames of an animation, from the start of the run to --at. For out.png "

@@ -67,8 +67,14 @@ void TimeView::show_range(double a, double b) {
   fitted = whole();
 }
 
+void TimeView::show_linked_range() {
+  if (const auto range = std::exchange(linked_range, std::nullopt))
+    show_range(range->first, range->second);
+}
+
 void TimeView::switch_axis(Axis to_axis) {
   if (axis == to_axis) return;
+  linked_range.reset();
   axis = to_axis;
   fitted = true;  // its length is known when it is next drawn
 }

@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/ids.h"
@@ -36,6 +38,10 @@ struct TimeView {
   bool fitted = true;         // the whole run, also when it grows
   std::vector<NodeId> order;  // the lines from top to bottom, hidden ones left out
   std::int32_t node_count = 0;
+  bool has_range = false;  // otherwise the diagram chooses `from` and `to` when it is next drawn
+  double live_width = 0;   // the default width for a live run, which depends on the window
+  // The range that a share link names, until the diagram is drawn and the run's end is known.
+  std::optional<std::pair<double, double>> linked_range;
 
   double width() const { return to - from; }
   bool whole() const { return width() >= end * 0.999; }
@@ -50,6 +56,7 @@ struct TimeView {
   // The wheel zooms around `share` of the view. Sideways, or with Shift, it pans.
   void turn_wheel(float vertical, float sideways, bool shift, float share);
   void show_range(double a, double b);
+  void show_linked_range();
   void switch_axis(Axis to_axis);
   void hide(NodeId id);
   // Where it was among the nodes in their own order.

@@ -17,6 +17,7 @@
 #include "ui/diagrams/views/stage.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
+#include "ui/workspace/live.h"
 
 namespace netsplit::ui {
 namespace {
@@ -108,7 +109,33 @@ void draw_compared_networks(Scene& scene, std::span<Scene* const> variants, cons
   }
 }
 
+// A drawing board and a diagram by wall clocks look as they do in their playgrounds.
+void draw_run_diagram(Scene& scene, SpaceTimeDrawing& drawing, Surface surface, const Rect& rect) {
+  const bool is_board = is_drawing_board(scene.scenario);
+  if (is_board ||
+      (scene.scenario.playground && pictures_diagram(scene) && shows_clock_faces(scene))) {
+    return draw_playground_picture(scene, drawing, surface, rect.grown(-px(8)),
+                                   recent_period(scene, rect.w));
+  }
+  drawing.arrange(scene, rect);
+  drawing.draw(scene, surface);
+}
+
 }  // namespace
+
+ImVec2 size_for_every_stamp(ImVec2 size,
+                            FunctionRef<void(SpaceTimeDrawing&, Surface, ImVec2)> draw_diagram) {
+  constexpr int attempts_max = 8;
+  for (int attempt = 0; attempt < attempts_max; ++attempt) {
+    picture::Picture unused;
+    SpaceTimeDrawing drawing;
+    draw_diagram(drawing, Surface(unused), size);
+    const ImVec2 growth = drawing.stamp_growth();
+    if (growth.x <= 1 && growth.y <= 1) break;
+    size = {size.x * growth.x, size.y * growth.y};
+  }
+  return size;
+}
 
 picture::Picture run_picture(Scene& scene, PicturePart part, float width, float height,
                              std::span<Scene* const> variants) {
@@ -138,15 +165,15 @@ picture::Picture run_picture(Scene& scene, PicturePart part, float width, float 
     picture.description = std::string(t("Network")) + ", ";
   }
   if (part != PicturePart::network) {
+    const auto draw_diagram = [&](SpaceTimeDrawing& drawing, Surface on, ImVec2 size) {
+      draw_run_diagram(scene, drawing, on, {rest.x, rest.y, size.x, size.y});
+    };
+    ImVec2 size{rest.w, rest.h};
+    if (!scene.views.shown().stamps.empty()) size = size_for_every_stamp(size, draw_diagram);
     SpaceTimeDrawing drawing;
-    // The lab shows the playground's own diagram only if that is by wall clocks.
-    if (scene.scenario.playground && pictures_diagram(scene) && shows_clock_faces(scene)) {
-      draw_playground_picture(scene, drawing, surface, rest.grown(-px(8)),
-                              recent_period(scene, rest.w));
-    } else {
-      drawing.arrange(scene, rest);
-      drawing.draw(scene, surface);
-    }
+    draw_diagram(drawing, surface, size);
+    picture.width += std::ceil((size.x - rest.w) / scale());
+    picture.height += std::ceil((size.y - rest.h) / scale());
     picture.description += std::string(t("Space-time")) + ", ";
   }
   picture.description += "t = " + clock_text(scene.timeline->cursor_us()) + ".";

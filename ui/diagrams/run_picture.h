@@ -11,13 +11,21 @@
 
 namespace netsplit::ui {
 
+class SpaceTimeDrawing;
+
 enum class PicturePart : std::uint8_t { network, space_time, both };
 
 // In the window's theme, scale and language; lengths are CSS pixels. The scene is left as it was.
 // The networks of `variants`, the runs that are compared with it, take the place of its data views.
+// The picture is larger than this size if its space-time diagram needs room for its timestamps.
 // Requires: a run is open, and an ImGui context has the window's fonts.
 picture::Picture run_picture(Scene& scene, PicturePart part, float width, float height,
                              std::span<Scene* const> variants = {});
+
+// The size in pixels, at least `size`, at which a diagram shows all of its timestamps at once.
+// `draw_diagram` is called for each size that is tried.
+ImVec2 size_for_every_stamp(ImVec2 size,
+                            FunctionRef<void(SpaceTimeDrawing&, Surface, ImVec2)> draw_diagram);
 
 // The sequence diagram, as high as its rows, and at least `width` wide.
 picture::Picture sequence_picture(const Scene& scene, const Explanation& explanation, float width);

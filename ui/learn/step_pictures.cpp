@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "ui/diagrams/network/drawing.h"
+#include "ui/diagrams/run_picture.h"
 #include "ui/diagrams/space_time/drawing.h"
 #include "ui/diagrams/views/stage.h"
 #include "ui/diagrams/views/step_views.h"
@@ -91,8 +92,14 @@ StepPictures::Diagram space_time_pictures(Scene& scene) {
   const auto rows = chosen.empty() ? scene.session().node_count() : std::ssize(chosen);
   const float height = 50 + std::min(62 * static_cast<float>(rows), 360.f);
   const std::string description = "The space-time diagram of the run so far";
-  return {in_both_themes(phone_width, height, description, draw),
-          in_both_themes(wide_diagram_width, height, description, draw)};
+  const auto at_least = [&](float width) {
+    const ImVec2 size = size_for_every_stamp(
+        {width, height}, [&](SpaceTimeDrawing& drawing, Surface surface, ImVec2 tried) {
+          drawing.draw_lesson(scene, surface, {0, 0, tried.x, tried.y});
+        });
+    return in_both_themes(size.x, size.y, description, draw);
+  };
+  return {at_least(phone_width), at_least(wide_diagram_width)};
 }
 
 // The code takes the place of the network, and the calls take that of the views.

@@ -14,6 +14,7 @@ namespace {
 
 using RecordedLayers = std::map<const ImDrawList*, picture::Picture>;
 RecordedLayers* recorded_layers = nullptr;
+ImVec2 requested_growth{1, 1};
 
 // A scrolling region draws all of its contents, of which most lie far above or below it.
 bool is_scrolled_away(const picture::Item& item, const picture::Box& clip) {
@@ -49,6 +50,10 @@ picture::Picture* recorded_layer(const ImDrawList* list) {
   return list == nullptr ? nullptr : &(*recorded_layers)[list];
 }
 
+void request_larger_recording(ImVec2 factors) { requested_growth = ImMax(requested_growth, factors); }
+
+ImVec2 requested_recording_growth() { return requested_growth; }
+
 picture::Picture record_screen(ImVec2 size, const std::function<void()>& draw) {
   NETSPLIT_ASSERT(!is_recording_screen());
   ImGuiContext* outer = ImGui::GetCurrentContext();
@@ -62,6 +67,7 @@ picture::Picture record_screen(ImVec2 size, const std::function<void()>& draw) {
   recorded_layers = &layers;
   for (int pass = 0; pass < 2; ++pass) {  // some layouts use heights from the previous frame
     layers.clear();
+    requested_growth = {1, 1};
     ImGui::NewFrame();
     draw();
     ImGui::EndFrame();

@@ -18,4 +18,10 @@ bool is_recording_screen();
 // The picture that stands in for the list during record_screen(). Null if the list is null.
 picture::Picture* recorded_layer(const ImDrawList* list);
 
+// Something that is being recorded would show all of its contents only at this many times its width
+// and height.
+void request_larger_recording(ImVec2 factors);
+// The largest factors that were requested during the last recording; at least 1.
+ImVec2 requested_recording_growth();
+
 }  // namespace netsplit::ui

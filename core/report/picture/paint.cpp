@@ -26,7 +26,9 @@
 namespace netsplit::picture {
 namespace {
 
-constexpr float pixels_max = 8192;
+// Browsers can show a picture with sides of this length, and the area limits the memory.
+constexpr float painted_side_max = 16'384;
+constexpr float painted_area_max = 4'096 * 4'096;
 
 struct Face {
   stbtt_fontinfo info;
@@ -283,14 +285,16 @@ float text_width(std::string_view text, Font font, float size) {
 }
 
 float paintable_scale(const Picture& picture, float scale) {
-  constexpr float side_pixels_max = 4096;
-  const float side = std::max(picture.width, picture.height);
-  return side * scale <= side_pixels_max ? scale : (side_pixels_max - 1) / side;
+  const float by_side = painted_side_max / std::max(picture.width, picture.height);
+  const float by_area = std::sqrt(painted_area_max / (picture.width * picture.height));
+  return std::min({scale, by_side, by_area});
 }
 
 Result<Pixels> paint(const Picture& picture, float scale) {
-  if (picture.width * scale > pixels_max / 2 || picture.height * scale > pixels_max / 2)
-    return Error{"The picture is too large to paint: at most 4096 pixels a side."};
+  if (paintable_scale(picture, scale) < scale) {
+    return Error{
+        "The picture is too large to paint: at most 16384 pixels a side, and 4096 by 4096 in all."};
+  }
   if (!face_of(0)) return Error{"This build has no fonts to paint with; SVG needs none."};
   Canvas canvas(picture, scale);
   for (const Item& item : picture.items) {

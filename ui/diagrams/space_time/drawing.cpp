@@ -49,20 +49,6 @@ std::optional<Time> design_activity_us(const Scene& scene) {
   return std::max(seconds(1), end > trace.first() ? 2 * trace[end - 1].at_us : 0);
 }
 
-// How much of a run is in view at first: of an experiment, the part in which something happens; of
-// one's own run all, unless most of it is left open.
-double first_look(const Scene& scene) {
-  const Setup& setup = scene.session().setup();
-  const bool own = scene.scenario.id.empty();
-  Time known_us = own ? seconds(15) : std::min(quiet_from(*scene.timeline), setup.until_us);
-  known_us = std::max({known_us, scene.timeline->head().now_us(), scene.timeline->cursor_us()});
-  if (own) known_us = design_activity_us(scene).value_or(known_us);
-  for (const LessonStep& step : scene.scenario.lesson) known_us = std::max(known_us, step.at_us);
-  for (const Input& input : setup.script) known_us = std::max(known_us, input.at_us);
-  const bool mostly_idle = known_us > 0 && setup.until_us > (own ? 4 * known_us : known_us / 2 * 3);
-  return static_cast<double>(mostly_idle ? known_us + known_us / (own ? 4 : 8) : setup.until_us);
-}
-
 // A step that highlights the causal past shades it for the latest stamped event of its first node.
 EventIndex lesson_cone_event(const Scene& scene) {
   const LessonStep* step = step_told(scene);
@@ -80,9 +66,24 @@ EventIndex lesson_cone_event(const Scene& scene) {
 
 }  // namespace
 
+// How much of a run is in view at first: of an experiment, the part in which something happens; of
+// one's own run all, unless most of it is left open.
+double first_look_us(const Scene& scene) {
+  const Setup& setup = scene.session().setup();
+  const bool own = scene.scenario.id.empty();
+  Time known_us = own ? seconds(15) : std::min(quiet_from(*scene.timeline), setup.until_us);
+  known_us = std::max({known_us, scene.timeline->head().now_us(), scene.timeline->cursor_us()});
+  if (own) known_us = design_activity_us(scene).value_or(known_us);
+  for (const LessonStep& step : scene.scenario.lesson) known_us = std::max(known_us, step.at_us);
+  for (const Input& input : setup.script) known_us = std::max(known_us, input.at_us);
+  const bool mostly_idle = known_us > 0 && setup.until_us > (own ? 4 * known_us : known_us / 2 * 3);
+  return static_cast<double>(mostly_idle ? known_us + known_us / (own ? 4 : 8) : setup.until_us);
+}
+
 float SpaceTimeDrawing::x_of(double at) const {
   // Far outside, a float's pixels would lose what is near the edge.
-  const double part = std::clamp((at - view_->from) / view_->width(), -4.0, 5.0);
+  const double beyond = is_bare_ ? 4 + static_cast<double>(stamp_fit_.stretch) : 4;
+  const double part = std::clamp((at - view_->from) / view_->width(), -beyond, 1 + beyond);
   return plot_.x + static_cast<float>(part) * plot_.w;
 }
 
@@ -141,8 +142,7 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   const std::string scenario = scene.scenario.id + "\n" + scene.scenario.title;
   const bool another = !shown_scenario_.empty() && shown_scenario_ != scenario;
   shown_scenario_ = scenario;
-  const bool anew = another || view_->node_count != count;
-  if (anew) view_->reset(count);
+  if (another || view_->node_count != count) view_->reset(count);
   if (is_bare_)
     choose_rows(scene);
   else
@@ -179,9 +179,10 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
   const bool real = view_->axis == Axis::real;
   view_->end = real ? static_cast<double>(std::max<Time>(scene.session().setup().until_us, 1000))
                     : std::max(8.0, known_at(scene) + 1);
-  const bool turns_live = !std::exchange(was_live_, scene.is_live());
-  if (real && scene.is_live()) return follow_live_run(scene, anew || turns_live);
-  if (anew && real) view_->show_range(0, first_look(scene));
+  const bool turns_live = !std::exchange(was_live_, scene.is_live()).value_or(true);
+  if (real && scene.is_live()) return follow_live_run(scene, turns_live);
+  if (!std::exchange(view_->has_range, true) && real) view_->show_range(0, first_look_us(scene));
+  view_->show_linked_range();
   if (view_->fitted) view_->fit();
   // While playing, the view follows the cursor.
   const double cursor = cursor_at(scene);
@@ -192,18 +193,20 @@ void SpaceTimeDrawing::arrange(Scene& scene, const Rect& rect) {
 }
 
 // The axis ends just after the latest moment that was played, and scrolls with the cursor.
-void SpaceTimeDrawing::follow_live_run(const Scene& scene, bool anew) {
+void SpaceTimeDrawing::follow_live_run(const Scene& scene, bool turns_live) {
   const double seconds_shown = shows_clients_ ? 40 : 14;
   const double default_width = static_cast<double>(scene.scenario.speed_ppm) * seconds_shown *
                                std::clamp(static_cast<double>(plot_.w / px(900)), 0.45, 1.0);
-  const bool resets = std::exchange(live_width_, default_width) != default_width || anew;
+  const bool is_resized = std::exchange(view_->live_width, default_width) != default_width;
+  const bool resets = !std::exchange(view_->has_range, true) || is_resized || turns_live;
   const double width = resets ? default_width : view_->width();
   const double cursor = cursor_at(scene);
   const double margin = std::min(width, default_width) * 0.06;
   view_->end = std::max(std::max(known_at(scene), cursor) + margin, default_width);
+  const bool moved = std::exchange(live_cursor_, cursor).value_or(cursor) != cursor;
+  if (view_->linked_range) return view_->show_linked_range();
   if (view_->fitted && !resets && width > default_width * 1.01) return view_->fit();
   const bool is_outside = cursor + margin > view_->to || cursor < view_->from;
-  const bool moved = std::exchange(live_cursor_, cursor) != cursor;
   if (!resets && (held_ || !moved || !is_outside)) return;
   const double to = cursor + (cursor < view_->from ? width / 2 : margin);
   view_->show_range(to - width, to);
@@ -215,6 +218,10 @@ void SpaceTimeDrawing::draw(const Scene& scene, Surface surface) {
   draw_flags(scene);
   draw_track(scene);
   draw_scrubber(scene);
+  draw_stamps();
+  if (hidden_stamps_ == 0) return;
+  draw::text(surface_, plot_.right(), whole_.y + px(20), Type::caption, palette().orange,
+             hidden_stamps_text(), Align::right);
 }
 
 // The latest message for each highlight that names a sender or a receiver.
@@ -266,8 +273,8 @@ void SpaceTimeDrawing::draw_lesson(Scene& scene, Surface surface, const Rect& re
     view_->show_range(from_us, now_us + margin_us);
   else
     show_period(scene, from_us, now_us + margin_us);
-  hidden_x_ =
-      x_of(shown_until(scene)) + px(34);  // room for the timestamp of an event at the cursor
+  scroll_within_period(scene, rect);
+  hidden_x_ = x_of(shown_until(scene)) + px(34);  // room for the words of an event at the cursor
   surface_ = surface;
   constexpr int budget_ms = 20;
   if (!scene.is_live()) locks_.follow(*scene.timeline, index_, scene.generation(), budget_ms);
@@ -288,6 +295,7 @@ void SpaceTimeDrawing::draw_run(const Scene& scene) {
   }
   if (!is_excerpt_) gather_flags(scene);
   if (has_axis) draw_axis(scene);
+  claim_stamps(scene);
   if (shows_clients_) return draw_clients(scene);
   draw_rows(scene);
   const Rect all{plot_.x - px(6), whole_.y, plot_.w + px(12), whole_.h};
@@ -307,7 +315,6 @@ void SpaceTimeDrawing::draw_run(const Scene& scene) {
   draw_stamped_cut(scene);
   draw_dots(scene);
   draw_marks(scene);
-  draw_stamps(scene);
   draw_stretch_names();
   draw_tokens(scene);
   draw_message_names(scene);
@@ -317,6 +324,10 @@ void SpaceTimeDrawing::draw_run(const Scene& scene) {
   if (!is_bare_) draw_planned(scene);
   if (!is_excerpt_) draw_empty(scene);
   surface_.unclip();
+  if (!is_bare_) return;  // the lab draws the timestamps later, over its scrubber
+  draw_stamps();
+  if (hidden_stamps_ > 0)
+    draw::text_in(surface_, strip_, Type::caption, palette().orange, hidden_stamps_text());
 }
 
 ImU32 SpaceTimeDrawing::tint(ImU32 color, Tense tense, bool later) const {

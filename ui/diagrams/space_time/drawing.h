@@ -5,16 +5,23 @@
 
 #include <algorithm>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "ui/diagrams/space_time/held_locks.h"
 #include "ui/diagrams/space_time/hidden_paths.h"
 #include "ui/diagrams/space_time/space_time_index.h"
+#include "ui/diagrams/space_time/stamp_row.h"
 #include "ui/toolkit/icons.h"
+#include "ui/toolkit/widgets.h"
 #include "ui/workspace/scene.h"
 
 namespace netsplit::ui {
+
+// Where the lab's diagram of a run with an end stops, until the user zooms or pans.
+double first_look_us(const Scene& scene);
 
 class SpaceTimeDrawing {
  public:
@@ -29,6 +36,11 @@ class SpaceTimeDrawing {
   void draw_lesson(Scene& scene, Surface surface, const Rect& rect, Time end_us = 0);
   // The same for a period of a live run, as a playground's picture.
   void draw_excerpt(Scene& scene, Surface surface, const Rect& rect, Time from_us, Time to_us);
+  // These two diagrams scroll if they are too narrow for their timestamps. This then draws the
+  // scroll bar below the one that has just been drawn. Requires: inside an ImGui window.
+  void scroll_bar(Controls& controls, std::string_view name = "diagram.scroll");
+  // By which factors the diagram that was last drawn must grow to show every timestamp at once.
+  ImVec2 stamp_growth() const;
   // The event with a timestamp that was last drawn within `reach` of the point, or no_event.
   EventIndex stamped_event_near(const Scene& scene, ImVec2 point, float reach) const;
   bool has_axis = true;
@@ -57,6 +69,35 @@ class SpaceTimeDrawing {
     float x;   // where there is room
     std::size_t index;
   };
+  // A part of the axis.
+  struct Extent {
+    double from = 0, to = 1;
+    double width() const { return to - from; }
+  };
+  struct LineStamp {
+    EventIndex event = no_event;
+    const viz::Cell* cell = nullptr;
+    std::string text;
+    double at = 0;  // on the axis
+    bool prefers_below = false;
+    float width = 0;
+    Rect area = {};  // empty while the event is out of view
+  };
+  // How the timestamps within a part of the axis fit the plot.
+  struct StampFit {
+    Extent extent;
+    float zoom = 1;
+    float stretch = 1;        // the extent must be this many times as wide as the plot
+    std::size_t rowless = 0;  // these are hidden because the lines are too close together
+    bool is_board = false;
+  };
+  struct Scroll {
+    double from = 0;  // the left end of the view
+    float stretch = 1;
+    // The view moves when one of these changes.
+    Time cursor_us = -1;
+    double selected_at = -1;
+  };
 
   // drawing.cpp: what is where; lines, events, messages
   float x_of(double at) const;
@@ -71,7 +112,7 @@ class SpaceTimeDrawing {
   double known_at(const Scene& scene) const;
   double shown_until(const Scene& scene) const;
   double on_axis(const Scene& scene, std::uint64_t step, Time time_us) const;
-  void follow_live_run(const Scene& scene, bool anew);
+  void follow_live_run(const Scene& scene, bool turns_live);
   // All that lies between the axis and the flags.
   void draw_run(const Scene& scene);
   ImU32 tint(ImU32 color, Tense tense, bool later) const;
@@ -131,8 +172,23 @@ class SpaceTimeDrawing {
   void draw_clients(const Scene& scene);
 
   // drawing_stamps.cpp
-  void draw_stamps(const Scene& scene);
+  void gather_stamps(const Scene& scene, Extent extent);
+  void measure_stamps();
+  StampRow place_stamps(std::span<const LineStamp> line, float stretch) const;
+  float allowed_overhang(std::span<const LineStamp> line) const;
+  float stretch_max() const;
+  std::optional<float> fitting_stretch(float least, float most) const;
+  void fit_stamps(const Scene& scene, Extent extent, float stretch_min);
+  void thin_out_stamps(const Scene& scene, std::vector<LineStamp>& line, float overhang_max) const;
+  void claim_stamps(const Scene& scene);
+  void draw_stamps() const;
   void draw_stamped_cut(const Scene& scene);
+
+  // drawing_scroll.cpp
+  void scroll_within_period(Scene& scene, const Rect& rect);
+  // Brings this place on the axis into view in the next frame.
+  void scroll_to(double at);
+  std::string hidden_stamps_text() const;
 
   // drawing_flags.cpp: what stands out, the track, the scrubber
   void gather_flags(const Scene& scene);
@@ -156,9 +212,8 @@ class SpaceTimeDrawing {
   EventIndex now_event_ = no_event;
   std::vector<std::int32_t> line_of_;
   std::string shown_scenario_;
-  bool was_live_ = false;
-  double live_width_ = 0;  // the default width of a live run's axis, in the last frame
-  double live_cursor_ = 0;
+  std::optional<bool> was_live_;  // in the last frame
+  std::optional<double> live_cursor_;
   bool held_ = false;            // by a person: the view does not follow the cursor
   EventIndex hot_ = no_event;    // under the pointer
   bool hot_by_stamp_ = false;    // the pointer is on its timestamp, not on its dot
@@ -176,6 +231,11 @@ class SpaceTimeDrawing {
   std::vector<Span> spans_;      // the messages' lines, where there are few
   std::vector<Rect> taken_;      // by words and signs
   std::vector<std::pair<Rect, EventIndex>> stamp_areas_;  // where timestamps were drawn
+  std::vector<std::vector<LineStamp>> stamps_;  // by line
+  StampFit stamp_fit_;
+  std::size_t hidden_stamps_ = 0;
+  Scroll scroll_;
+  Rect strip_;  // below the diagram, for its scroll bar; may be empty
   std::vector<Flag> flags_;
   std::vector<EventIndex> emphasised_;  // the sends that a lesson's step is about
   bool is_bare_ = false;                // in a lesson or an excerpt

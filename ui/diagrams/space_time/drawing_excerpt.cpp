@@ -48,6 +48,7 @@ void SpaceTimeDrawing::draw_excerpt(Scene& scene, Surface surface, const Rect& r
   held_ = is_bare_ = is_excerpt_ = true;
   arrange(scene, rect);
   show_period(scene, static_cast<double>(from_us), static_cast<double>(to_us));
+  scroll_within_period(scene, rect);
   hidden_x_ = rect.right();
   surface_ = surface;
   draw_run(scene);

@@ -81,7 +81,10 @@ void SpaceTimeDrawing::draw_marks(const Scene& scene) {
     const float height = px(15);
     const float clearance = px(has_bars(scene, node) ? 11 : 5);
     const float x_max = std::min(words_end_x_, plot_.right() + px(5)) - width;
-    for (const float y : {at.y + clearance, at.y - clearance - height}) {
+    const float beyond_stamps = stamp_areas_.empty() ? clearance : px(38);
+    for (const float y : {at.y + clearance, at.y - clearance - height, at.y + beyond_stamps,
+                          at.y - beyond_stamps - height}) {
+      if (std::abs(y + height / 2 - at.y) > std::max(pitch_ / 2, px(24))) continue;
       for (const float x : {at.x - width / 2, at.x + px(2), at.x - width - px(2)}) {
         const Rect area{std::clamp(x, plot_.x, std::max(plot_.x, x_max)), y, width, height};
         if (area.y < whole_.y || area.bottom() > plot_.bottom() + px(4)) continue;

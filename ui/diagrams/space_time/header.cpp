@@ -110,6 +110,11 @@ void SpaceTime::draw_header(RunDocument& document) {
     }
     branches_menu(document);
   }
+  if (hidden_stamps_ > 0 &&
+      right_button("time.stamps", Icon::none, hidden_stamps_text(),
+                   stamp_fit_.rowless > 0 ? t("Show fewer nodes to make room for the timestamps")
+                                          : t("Zoom in until every timestamp fits")))
+    document.zoom_time(0.95 / static_cast<double>(stamp_fit_.stretch));
   const auto note = [&](ImU32 ink, std::string_view text) {
     if (x < right - px(60))
       draw::text_in(surface_, {x, baseline - px(13), right - x - px(8), px(18)}, Type::small, ink,

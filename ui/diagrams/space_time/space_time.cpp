@@ -60,6 +60,7 @@ void SpaceTime::frame(RunDocument& document, const Rect& rect) {
   const std::int64_t pressed_input = touched_input(document);
   draw_track(document);
   draw_scrubber(document);
+  draw_stamps();
   draw_header(document);
   explain(document);
   over_.clear();

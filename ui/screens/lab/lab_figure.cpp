@@ -240,6 +240,7 @@ Rect LabFigure::draw_comparison(Workspace& workspace, std::span<Scene* const> va
                         outcome);
     run.places = workspace.places;
     const Rect network = draw_run(run, panes_[i], inside, end_us);
+    panes_[i].diagram.scroll_bar(workspace.controls, "diagram.scroll." + std::to_string(i));
     if (i == 0) own_network = network;
   }
   return own_network;
@@ -261,6 +262,7 @@ void LabFigure::draw(Workspace& workspace, const TopBar& bar, std::span<Scene* c
   const Rect network = variants.empty()
                            ? draw_run(workspace, panes_.front(), at.stage, std::nullopt)
                            : draw_comparison(workspace, variants, at.stage);
+  if (variants.empty()) panes_.front().diagram.scroll_bar(workspace.controls);
   std::vector<Input> chosen = picker_.frame(workspace, workspace.controls, panes_.front().network,
                                             network, fault_offers(workspace, common_faults()));
   end_region();

@@ -122,10 +122,11 @@ float stage_zoom(const Scene& scene, const Rect& rect) {
 
 }  // namespace
 
-void LessonStage::draw_diagram(Scene& scene, const Rect& rect) {
+void LessonStage::draw_diagram(Scene& scene, Controls& controls, const Rect& rect) {
   begin_region("lesson diagram", rect, palette().ground);
   const Zoom zoom(rect.w < px(620) ? 1 : 1.2f);
   diagram_.draw_lesson(scene, ImGui::GetWindowDrawList(), rect);
+  diagram_.scroll_bar(controls);
   end_region();
 }
 
@@ -161,7 +162,7 @@ LessonStage::Drawn LessonStage::draw(Scene& scene, Controls& controls, const Rec
     end_region();
   }
   if (at.data.h > 0) cards_.draw(scene, controls, at.data);
-  if (at.diagram.h > 0) draw_diagram(scene, at.diagram);
+  if (at.diagram.h > 0) draw_diagram(scene, controls, at.diagram);
   return drawn;
 }
 

@@ -22,7 +22,7 @@ class LessonStage {
 
  private:
   Rect draw_notes(const Rect& rect);
-  void draw_diagram(Scene& scene, const Rect& rect);
+  void draw_diagram(Scene& scene, Controls& controls, const Rect& rect);
 
   NetworkDrawing network_;
   NetworkPicker picker_;

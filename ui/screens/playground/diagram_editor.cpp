@@ -165,7 +165,7 @@ void DiagramEditor::follow_pointer(RunDocument& document, const Rect& area) {
 }
 
 // The keyboard and the text view reach each process's name, and then its events from left to right.
-void DiagramEditor::add_handles(RunDocument& document) const {
+void DiagramEditor::add_handles(RunDocument& document) {
   Controls& controls = document.controls;
   const std::vector<DrawnEvent> events = drawn_events(document);
   for (const NodeId node : view_->order) {
@@ -181,22 +181,27 @@ void DiagramEditor::add_handles(RunDocument& document) const {
     for (const DrawnEvent& drawn : events) {
       if (document.timeline->trace()[drawn.event].node != node) continue;
       const ImVec2 dot = point_of(document, drawn.event);
-      if (dot.x < plot_.x || dot.x > plot_.right()) continue;
+      const double at = along_axis(index_.place(document.timeline->trace(), drawn.event));
+      if (at < stamp_fit_.extent.from || at > stamp_fit_.extent.to) continue;
       const std::string control = "diagram.event." + std::to_string(drawn.event);
-      if (controls.stop(control, Rect{dot.x, dot.y, 0, 0}.grown(px(12))))
+      if (control == controls.focus && control != revealed_focus_) scroll_to(at);
+      const ImVec2 handle = plot_.nearest(dot);
+      if (controls.stop(control, Rect{handle.x, handle.y, 0, 0}.grown(px(12))))
         select_event_of_pair(document, drawn.event);
       const viz::Cell* stamp = document.views.stamp_of(drawn.event);
       // The events that can be dragged are larger than the diagram's own dots.
       const Tense tense = cone_->tense(drawn.event);
       const ImU32 ink =
           tense == Tense::concurrent ? palette().muted : tint(palette().sky, tense, false);
-      surface_.disc(dot, px(5.5f), stamp != nullptr ? cells::ink(stamp->status, ink) : ink);
+      if (handle.x == dot.x)
+        surface_.disc(dot, px(5.5f), stamp != nullptr ? cells::ink(stamp->status, ink) : ink);
       const std::string text = drawn_event_text(document, drawn);
       controls.describe(
           control, stamp != nullptr ? text + ": " + cell_text(*stamp, 0) : text, {},
           drawn.event == document.selected_event || drawn.event == document.compared_events.second);
     }
   }
+  revealed_focus_ = controls.focus;
 }
 
 // A stroke names its entry by position, so a drag does not survive another change of the run.

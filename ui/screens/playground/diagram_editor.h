@@ -39,9 +39,10 @@ class DiagramEditor : public SpaceTimeDrawing {
   void click_at(RunDocument& document, const Press& press) const;
   void draw_preview(const Scene& scene, const Stroke& stroke) const;
   void follow_pointer(RunDocument& document, const Rect& area);
-  void add_handles(RunDocument& document) const;
+  void add_handles(RunDocument& document);
 
   std::optional<Press> press_;
+  std::string revealed_focus_;  // the diagram scrolls to an event once, when it gets the focus
   OpenRun::RunKey edited_run_;
 };
 

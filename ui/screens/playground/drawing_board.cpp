@@ -198,6 +198,7 @@ void draw_board_diagram(Workspace& workspace, DiagramEditor& diagram, Rect area)
   diagram.has_axis = false;
   draw_playground_picture(workspace, diagram, ImGui::GetWindowDrawList(), area,
                           recent_period(workspace, area.w));
+  diagram.scroll_bar(workspace.controls);
   if (!workspace.is_picture) diagram.edit(workspace, area);
   end_region();
 }

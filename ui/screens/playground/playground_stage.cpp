@@ -190,6 +190,7 @@ void PlaygroundStage::draw_picture(RunDocument& workspace, Pane& pane, const Rec
       period = recent_period(workspace, FLT_MAX);
   }
   draw_playground_picture(workspace, pane.diagram, ImGui::GetWindowDrawList(), area, period);
+  pane.diagram.scroll_bar(workspace.controls);
   if (is_editable)
     pane.diagram.edit(workspace, area);
   else if (is_selectable)
