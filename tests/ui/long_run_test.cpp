@@ -127,6 +127,20 @@ TEST_CASE("long run: a reload keeps the later part of a rewound run") {
   }
 }
 
+TEST_CASE("long run: a plot keeps up with the top speed, also at a low frame rate") {
+  Harness window(1366, 768);
+  for (const char* command : {"open:play-gossip", "lab", "chaos:on", "speed:1000000000", "play"})
+    window.app->command(command);
+  const Workspace& workspace = window.app->workspace();
+  while (workspace.timeline->cursor_us() < minutes(15)) {
+    window.frames(1, 0.1);
+    REQUIRE(workspace.is_playing());
+    REQUIRE(workspace.views.has_plot());
+    REQUIRE(workspace.views.plotted_us() >=
+            workspace.timeline->cursor_us() - live_plot_window_us / 4);
+  }
+}
+
 TEST_CASE("long run: a changed setting, Undo and Redo keep the later part of a rewound run") {
   BrowserTab tab(1366, 768, "#play-raft");
   for (const char* command : {"pause", "seek:50000000", "seek:25000000"}) tab.command(command);

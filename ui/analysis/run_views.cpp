@@ -135,9 +135,12 @@ void RunViews::refresh(const Timeline& timeline, std::uint64_t generation,
     compute(timeline, chosen);
   run_ = run;
   moment_ = moment;
-  const bool has_plot = std::any_of(shown_.all.begin(), shown_.all.end(),
-                                    [](const auto& view) { return view.kind == viz::Kind::plot; });
-  catching_up_ = has_plot && !history_.advance(timeline, chosen, plotted_);
+  catching_up_ = has_plot() && !history_.advance(timeline, chosen, plotted_);
+}
+
+bool RunViews::has_plot() const {
+  return std::any_of(shown_.all.begin(), shown_.all.end(),
+                     [](const viz::DataView& view) { return view.kind == viz::Kind::plot; });
 }
 
 void RunViews::compute(const Timeline& timeline, const std::vector<std::string>& chosen) {

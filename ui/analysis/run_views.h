@@ -36,6 +36,7 @@ class RunViews {
   bool makes_state_tables = false;  // for a protocol without views; set by the caller
   std::string violated;             // its cards turn red in a design; set by the caller
   bool catching_up() const { return catching_up_; }
+  bool has_plot() const;
   // How far the plots are known.
   Time plotted_us() const { return catching_up_ ? history_.replayed_us() : never_us; }
 

@@ -273,6 +273,11 @@ void Playback::play_on(double dt_s) {
   carry_us -= static_cast<double>(whole);
   Time target_us = std::min(timeline->cursor_us() + whole, live.plan.next_stop_us(*timeline));
   if (live.stop_us > timeline->cursor_us()) target_us = std::min(target_us, live.stop_us);
+  // A live plot shows only the recent past, and would stay empty if playback outran its samples.
+  if (is_live() && views.has_plot()) {
+    const Time lead_us = views.catching_up() ? 0 : live_plot_window_us / 4;
+    target_us = std::min(target_us, timeline->cursor_us() + lead_us);
+  }
   const FrameBudget budget(frame_budget_ms);
   bool in_time = true;
   for (std::int64_t i = 1; in_time && session().next_due_us() <= target_us; ++i) {
