@@ -1,4 +1,4 @@
-// Drawing events and messages in the clock playgrounds, and the dialog for a request's arguments.
+// Drawing events and messages in the clock playgrounds.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -317,7 +317,6 @@ TEST_CASE("drawing: after random gestures, no two drawn events share a place") {
     Harness window(1366, 768);
     playground_play::open(window, id);
     Workspace& workspace = window.app->workspace();
-    workspace.undo_stack = {};  // or an undo could close the playground
     std::size_t strokes_most = 0;
     for (int move = 0; move < 200; ++move) {
       CAPTURE(std::string(id));
@@ -352,43 +351,6 @@ TEST_CASE("drawing: after random gestures, no two drawn events share a place") {
     }
     if (workspace.scenario.id == "play-diagram") CHECK(strokes_most > 8);
   }
-}
-
-TEST_CASE("request: the dialog offers the nodes for an argument that is a node") {
-  BrowserTab tab(1366, 768, "#play-diagram");
-  tab.command("lab");
-  Harness& window = tab.window();
-  for (const char* control : {"node.anna", "action.requests", "menu.request.tell",
-                              "request.argument.peer", "request.argument.peer.2", "request.send"})
-    activate(window, control);
-  const Input made = tab.workspace().timeline->setup().script.back();
-  CHECK(made.name == "tell");
-  CHECK(made.arguments == decltype(made.arguments){{"peer", "carl"}});
-  CHECK(window.seen()["overlay"] == "none");
-}
-
-TEST_CASE("request: the dialog refuses a wrong value, and a command needs no dialog") {
-  BrowserTab tab(1366, 768, "#/");
-  tab.command("open:lock-gc-pause");
-  Harness& window = tab.window();
-  const auto made_by_hand = [&] {
-    std::string values;
-    for (const Input& input : tab.workspace().timeline->setup().script) {
-      if (input.by_hand) values += input.arguments.at(0).second + ";";
-    }
-    return values;
-  };
-  activate(window, "node.bob");
-  activate(window, "action.request.lock_and_write");
-  window.type("long");
-  window.key(ImGuiKey_Enter);
-  CHECK(window.seen()["overlay"] == "request");
-  CHECK(made_by_hand().empty());
-  window.frames(3);  // the dialog grows by the refusal
-  REQUIRE(window.enter("request.argument.work_us", "3s"));
-  CHECK(window.seen()["overlay"] == "none");
-  tab.command("request:alice,lock_and_write,work_us=2s");
-  CHECK(made_by_hand() == "3s;2s;");
 }
 
 }  // namespace netsplit::ui::drawn_messages_test

@@ -69,6 +69,9 @@ struct Panels {
 
 struct RequestState {
   Inputs fields;
+  std::map<std::string, std::vector<std::string>> node_choices;  // by argument; see offered_nodes
+  std::optional<Input> tried;  // the request that `is_ignored` is about
+  bool is_ignored = false;
   float height = 0;  // that the dialog needed in the last frame
 };
 

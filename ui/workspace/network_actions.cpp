@@ -5,6 +5,7 @@
 
 #include "core/base/time.h"
 #include "ui/analysis/message_label.h"
+#include "ui/analysis/request_trial.h"
 #include "ui/text/strings.h"
 #include "ui/workspace/run_document.h"
 
@@ -168,7 +169,12 @@ void RunDocument::ask(NodeId id, const std::string& request) {
     if (info.name != request) continue;
     for (const std::string& name : info.arguments) input.arguments.emplace_back(name, "");
   }
-  if (input.arguments.empty()) return (void)apply(std::move(input));
+  if (input.arguments.empty()) {
+    if (effect_of_request(*timeline, input) != RequestEffect::ignored)
+      return (void)apply(std::move(input));
+    return say_toast(
+        phrase("{} would ignore this request in its present state.", {session().node_name(id)}));
+  }
   asked_request = std::move(input);
   overlay = Overlay::request;
 }
