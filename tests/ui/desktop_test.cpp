@@ -268,10 +268,6 @@ TEST_CASE("desktop: a file is reloaded only while the window shows it") {
   put("a.json", scenario_titled("Third"));
   window.settle();
   CHECK(window.app->workspace().scenario.id == "lamport");
-  window.does("undo");
-  put("a.json", scenario_titled("Fourth"));
-  window.settle();
-  CHECK(window.shown() == "Fourth");
 }
 
 TEST_CASE("desktop: each save of a design replays its finding, also one from the command line") {
@@ -358,9 +354,7 @@ TEST_CASE("desktop: unsaved work is not replaced without a question") {
   window.settle();
   window.answer("cancel");
   window.paste("#lamport");
-  window.answer("discard");
-  CHECK(window.app->workspace().screen->kind() == ScreenKind::lesson);
-  window.does("undo");
+  window.answer("cancel");
   REQUIRE(window.title() == "*a.json - Netsplit");
 
   window.close();

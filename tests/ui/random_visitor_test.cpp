@@ -171,11 +171,6 @@ class Visitor {
     command("seek:" + std::to_string(head_us - back_us));
   }
 
-  bool has_made_move() const {
-    const std::vector<Input>& script = workspace().session().setup().script;
-    return std::any_of(script.begin(), script.end(), [](const Input& one) { return one.by_hand; });
-  }
-
   void make_move() {
     const std::size_t suggestions = scenario_.playground->suggestions.size();
     switch (below(16)) {
@@ -203,8 +198,7 @@ class Visitor {
         if (!press("status.replay")) press("set.remedy");
         return;
       case 12:
-        // Without a move to take back, Undo would return to the run before the playground.
-        return command(below(2) == 0 && has_made_move() ? "undo" : "toggle_play");
+        return command(below(2) == 0 ? "undo" : "toggle_play");
       case 13:
         if (!press("chaos")) press("guide.restart");
         return;

@@ -129,26 +129,19 @@ TEST_CASE("recording: a command that needs a simulation is refused with the reas
 }
 
 TEST_CASE("recording: opening it puts away the tool, the editor, the checks and the comparison") {
-  for (const bool by_undo : {false, true}) {
-    CAPTURE(by_undo);
-    Harness window;
-    if (by_undo) open_recording(window);
-    for (const std::string_view call :
-         {"open:lock-gc-pause", "select_tool:crash", "compare:lock-fenced", "checks", "edit:nodes"})
-      window.app->command(call);
-    window.frames(3);
-    if (by_undo)
-      window.app->command("undo");
-    else
-      open_recording(window);
-    window.frames(3);
+  Harness window;
+  for (const std::string_view call :
+       {"open:lock-gc-pause", "select_tool:crash", "compare:lock-fenced", "checks", "edit:nodes"})
+    window.app->command(call);
+  window.frames(3);
+  open_recording(window);
+  window.frames(3);
     const nlohmann::json seen = window.seen();
     REQUIRE(seen["scenario"]["title"] == "A test");
     CHECK(seen["tool"] == "select");
     CHECK(seen["editing"] == "");
     CHECK(seen["checker"]["open"] == false);
     CHECK_FALSE(seen.contains("compare"));
-  }
 }
 
 TEST_CASE("recording: a lesson step can still be added and shared") {

@@ -1,7 +1,8 @@
 // Undo and redo over gestures and edits.
 #include <doctest/doctest.h>
 
-#include "tests/ui/harness.h"
+#include "core/library/library.h"
+#include "tests/ui/browser_tab.h"
 
 namespace netsplit::ui::undo_test {
 namespace {
@@ -75,25 +76,36 @@ TEST_CASE("undo: a new change forgets what was undone") {
   CHECK(window.seen()["toast"] == "There is nothing to undo.");
 }
 
-TEST_CASE("undo: an experiment that was open comes back with what was done in it") {
-  Harness window;
-  window.app->command("seek:3000000");
-  window.frames(2);
-  window.app->command("cut:bob,storage");
-  window.frames(2);
-  const std::string hash = hash_at_end(window);
-  window.app->command("open:lamport");
-  window.frames(2);
-  CHECK(window.seen()["scenario"]["id"] == "lamport");
-  window.app->command("undo");
-  window.frames(2);
-  CHECK(window.seen()["scenario"]["id"] == "lock-gc-pause");
-  CHECK(window.seen()["time_us"] == 3'000'000);
-  CHECK(window.link("bob", "storage")["state"] == "cut");
-  CHECK(hash_at_end(window) == hash);
-  window.app->command("redo");
-  window.frames(2);
-  CHECK(window.seen()["scenario"]["id"] == "lamport");
+TEST_CASE("undo: it never returns to a run that was opened earlier, but Back does") {
+  for (const char* opening : {"learn:play-diagram", "learn:play-fencing", "open:lamport",
+                              "code:checkout", "free_play:gossip"}) {
+    CAPTURE(std::string(opening));
+    BrowserTab tab(1366, 768);
+    for (const char* command : {"learn:play-raft", "crash_node:s1", "pause", opening})
+      tab.command(command);
+    const std::uint64_t document = tab.workspace().document;
+    CHECK_FALSE(tab.workspace().undo_stack.can_undo());
+    tab.command("undo");
+    CHECK(tab.window().seen()["toast"] == "There is nothing to undo.");
+    CHECK(tab.workspace().document == document);
+    for (int back = 0; back < 2 && tab.workspace().document == document; ++back) tab.back();
+    REQUIRE(tab.window().seen()["scenario"]["id"] == "play-raft");
+    CHECK(tab.window().node("s1")["condition"] == "down");
+  }
+}
+
+TEST_CASE("undo: Back returns to a run that was too long for an address") {
+  BrowserTab tab(1366, 768);
+  Scenario long_run = *find_scenario("lock-gc-pause");
+  for (int i = 0; i < 3'000; ++i)
+    long_run.setup.script.push_back(on_nodes(Action::resume, seconds(9) + i, {NodeId{0}}));
+  REQUIRE(tab.workspace().start(long_run).ok());
+  tab.command("seek:2000000");
+  REQUIRE(tab.address() == "#/lab");
+  tab.command("open:lamport");
+  tab.back();
+  CHECK(tab.workspace().edited().setup == long_run.setup);
+  CHECK(tab.window().seen()["time_us"] == 2'000'000);
 }
 
 TEST_CASE("undo: by its keys") {

@@ -64,17 +64,15 @@ Documents::Documents(App& app, Prompts& prompts, FileChooser& chooser, Settings&
 
 // Brings the open document up to date with the workspace.
 Documents::Document& Documents::document() {
-  const auto [entry, is_new] = documents_.try_emplace(workspace_.document);
-  Document& open = entry->second;
+  const bool is_new = !document_ || current_ != workspace_.document;
+  if (is_new) document_.emplace();
+  Document& open = *document_;
   const std::tuple now{workspace_.generation(), workspace_.link_due_s,
                        workspace_.stage.is_simplified};
-  if (std::exchange(compared_at_, now) == now && current_ == workspace_.document && !is_new)
-    return open;
+  if (std::exchange(compared_at_, now) == now && !is_new) return open;
   if (std::exchange(current_, workspace_.document) != current_) {
     broken_file_ = {};
     prompts_.show_error({});
-    // Undo has returned here, and a reload would cancel the undo.
-    if (open.file.was_written() || open.is_outdated) report_outdated(open);
   }
   std::optional<Scenario> work = work_shown(workspace_);
   if (is_new) open.work = open.saved = work ? *work : workspace_.edited();

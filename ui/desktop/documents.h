@@ -4,7 +4,7 @@
 
 #include <cstdint>
 #include <functional>
-#include <map>
+#include <optional>
 #include <string>
 #include <tuple>
 
@@ -84,9 +84,8 @@ class Documents {
   Prompts& prompts_;
   FileChooser& chooser_;
   Settings& settings_;
-  std::map<std::uint64_t, Document>
-      documents_;  // by RunDocument::document, since undo can return to each
-  std::uint64_t current_ = 0;
+  std::optional<Document> document_;
+  std::uint64_t current_ = 0;  // the RunDocument::document that `document_` is about
   std::tuple<std::uint64_t, double, bool> compared_at_;  // changes whenever the work may have
   FollowedFile history_file_;
   FollowedFile broken_file_;  // could not be opened; saving a fix opens it

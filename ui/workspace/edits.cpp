@@ -47,7 +47,6 @@ UndoState RunDocument::work() const {
           timeline->branch(),
           timeline->cursor_us(),
           at_step ? static_cast<std::int64_t>(timeline->cursor_step()) : -1,
-          document,
           played_us()};
 }
 

@@ -28,6 +28,8 @@ void Workspace::leave_screen() {
   remember_address();
   flush_address();
   remember_address();
+  const bool has_no_link = last_link == "#/" + std::string(enumerator_name_of(left.screen));
+  if (has_no_link && !is_page(left.screen)) unaddressed_run = {document, left.work};
   screen->leave(*this);
   arrival.reset();
   stage = {};
@@ -143,9 +145,13 @@ Status Workspace::open_screen_address(ScreenKind kind, std::string_view rest) {
   } else if (!run_screen && saved.work.starts_with('{')) {  // the run was too long for a link
     if (Status reopened = open_file(std::string(saved.work), ""); !reopened) return reopened;
     return show_run_on(kind);
+  } else if (unaddressed_run && unaddressed_run->document != document) {
+    const UndoState left = unaddressed_run->work;  // start() may replace it
+    Status reopened = start(left.scenario, destination_of(kind, left.scenario));
+    if (!reopened) return reopened;
+    seek_time(left.cursor_us);
+    open_code_editor();
   } else {
-    if (run_screen && kind != screen->kind())
-      say_toast(phrase("No address could hold that run. Undo returns to earlier runs."));
     return show_run_on(kind);
   }
   return Done{};
@@ -155,7 +161,8 @@ bool Workspace::replaces_run(std::string_view address) const {
   const Result<ParsedAddress> parsed = parse_address(address);
   if (!parsed || find_left_run(address) != nullptr) return false;
   const std::optional<ScreenKind> kind = parsed.value().screen;
-  return !kind || (!is_page(*kind) && !parsed.value().rest.empty());
+  const bool is_left_run = unaddressed_run && unaddressed_run->document != document;
+  return !kind || (!is_page(*kind) && (!parsed.value().rest.empty() || is_left_run));
 }
 
 Status Workspace::open_address(std::string_view address) {

@@ -16,9 +16,15 @@ namespace netsplit::ui {
 enum class Apart : std::uint8_t { both_ways, not_heard, deaf, each_alone };
 
 struct RunDocument : Playback {
-  UndoStack undo_stack;
-  // Identifies what the user has opened. Editing its code keeps the number, and undo restores it.
+  UndoStack undo_stack;  // of this document alone
+  // Identifies what the user has opened. Editing its code keeps the number.
   std::uint64_t document = 0;
+  // The last run that the user has left although no address could hold it, for Back.
+  struct UnaddressedRun {
+    std::uint64_t document = 0;
+    UndoState work;
+  };
+  std::optional<UnaddressedRun> unaddressed_run;
 
   // Replaces the run, and everything that was derived from it or selected in it.
   void load(const Scenario& what, Timeline run);

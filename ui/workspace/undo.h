@@ -17,7 +17,6 @@ struct UndoState {
   BranchId branch = 0;
   Time cursor_us = 0;
   std::int64_t cursor_step = -1;  // exactly there; -1: by time alone
-  std::uint64_t document = 0;     // RunDocument::document
   Time played_us = 0;             // Playback::played_us()
 };
 

@@ -22,17 +22,7 @@ void Workspace::bring_back(const UndoState& what) {
   if (what.opened != opened) {
     Result<Timeline> again = open_timeline(what.scenario);
     if (!again) return say_toast(again.error_phrase(), Tone::bad);
-    // Undoing typed code keeps the screen and its entry in the history.
-    const bool is_same_document = what.document == document;
-    const bool keeps_editor = stage.has_code_editor && what.scenario.setup.code.text != nullptr;
-    if (!is_same_document) leave_screen();
-    show_run(what.scenario, std::move(again).value());
-    document = what.document;
-    if (!is_same_document) {
-      left_challenge.reset();
-      addresses_of_run_.clear();
-      enter_screen(keeps_editor ? Destination(to::Design{}) : Destination(to::Lab{}));
-    }
+    show_run(what.scenario, std::move(again).value());  // its code was different
   } else if (timeline->find_branch(what.branch) != nullptr &&
              timeline->head(what.branch).setup() == what.scenario.setup) {
     keep_scenario();
