@@ -393,6 +393,23 @@ TEST_CASE("playground screen: a compensation counts, whichever way the saga come
   }
 }
 
+// The isolated server keeps raising its term, and deposes the leader when it returns.
+TEST_CASE("playground screen: Raft is unavailable after a link heals, except with Pre-Vote") {
+  for (const bool has_pre_vote : {false, true}) {
+    CAPTURE(has_pre_vote);
+    Harness window(1366, 768);
+    playground_play::open(window, "play-raft");
+    if (has_pre_vote) window.app->command("parameter:pre_vote=true");
+    for (const char* command : {"isolate:s5", "play"}) window.app->command(command);
+    playground_play::play_for(window, 20);
+    REQUIRE(playground_play::playground_of(window)["headline"] == "Still serving requests");
+    window.app->command("heal_all");
+    CHECK(playground_play::has_status_within(window, 12, "unavailable") != has_pre_vote);
+    const std::string sentence = playground_play::playground_of(window)["sentence"];
+    CHECK(sentence.contains("s1 leads in term 1.") == has_pre_vote);
+  }
+}
+
 TEST_CASE("playground screen: a compensation counts only when a step has been undone") {
   Harness window(1366, 768);
   open(window, "play-saga");
