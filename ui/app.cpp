@@ -71,6 +71,13 @@ Status report_opening(Workspace& workspace, Status done) {
   return done;
 }
 
+picture::Picture draw_shared_run(Workspace& window,
+                                 const std::function<picture::Picture(Workspace&)>& draw) {
+  picture::Picture drawn;
+  window.screen->with_shared_run(window, [&](Workspace& shared) { drawn = draw(shared); });
+  return drawn;
+}
+
 // How the reader wanted the window at the last visit. False: there was none that can be believed.
 bool take_kept(Workspace& workspace) {
   const auto kept = read_saved_session(workspace.host.kept);
@@ -92,8 +99,11 @@ App::App(Host host)
   workspace_->make_screen = [this](const Destination& where) {
     return std::visit(ScreenMaker{*memory_}, where);
   };
-  workspace_->draw_picture = [this] { return saved_picture(*workspace_); };
-  workspace_->draw_figure = [this](float width) { return figure_picture(*workspace_, width); };
+  workspace_->draw_picture = [this] { return draw_shared_run(*workspace_, saved_picture); };
+  workspace_->draw_figure = [this](float width) {
+    return draw_shared_run(*workspace_,
+                           [&](Workspace& shared) { return figure_picture(shared, width); });
+  };
   workspace_->touch = workspace_->host.touch;
   workspace_->reduced_motion = workspace_->host.reduced_motion;
   // Nothing blinks; ImGui's own ways of remembering things are not wanted.

@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 
+#include <cmath>
 #include <memory>
 #include <string>
 #include <utility>
@@ -153,10 +154,25 @@ inline nlohmann::json scene_of(BrowserTab& tab) {
   if (screen == "lab") scene["lesson_step"] = seen["lesson"]["step"];
   if (screen != "lesson" && screen != "challenge")
     scene["node"] = tab.workspace().selected_node.value;
+  if (seen.contains("run_status")) scene["status"] = seen["run_status"];
+  if (screen == "playground") scene["status"] = seen["playground"]["status"];
   scene["trial"] = seen["playground"]["trial"];
   if (has_trial(seen["playground"])) scene["headline"] = seen["playground"]["headline"];
   for (const char* key : {"shown", "result", "solved"}) scene[key] = seen["challenge"][key];
   return scene;
+}
+
+// The axis, range and lines of the lab's space-time diagram; null if that is not on the screen. The
+// default range of a live run depends on the window's width.
+inline nlohmann::json diagram_of(BrowserTab& tab) {
+  const nlohmann::json seen = tab.window().seen();
+  if (Harness::named(seen["controls"], "scrubber").is_null()) return {};
+  nlohmann::json diagram{{"heartbeats", tab.workspace().shows_heartbeats()}};
+  for (const char* key : {"axis", "lines"}) diagram[key] = seen["diagram"][key];
+  const TimeView& view = tab.workspace().time_view;
+  if (tab.workspace().is_live() && std::abs(view.width() - view.live_width) < 1) return diagram;
+  for (const char* key : {"from", "to"}) diagram[key] = seen["diagram"][key];
+  return diagram;
 }
 
 inline bool has_selected_step(BrowserTab& tab) {
@@ -184,11 +200,20 @@ inline void play_authors_faults(BrowserTab& figure, const nlohmann::json& sent) 
 // Shares the tab's screen, and opens the link and the figure in another browser of this size.
 inline void check_shared(BrowserTab& tab, float width, float height) {
   tab.rest();
-  const nlohmann::json sent = scene_of(tab);
+  nlohmann::json before = scene_of(tab);
   const std::string link = tab.share();
   INFO("the link is ", link);
-  CHECK(scene_of(tab) == sent);
+  const nlohmann::json sent = scene_of(tab);
+  // Share simulates the rest of the run, which may reveal a violation.
+  if (before.contains("status") && sent["status"] == "A violation follows")
+    before["status"] = sent["status"];
+  CHECK(before == sent);
+  if (sent["screen"] == "home") {
+    CHECK(link == "#play-fencing");
+    return;
+  }
   CHECK(tab.address() == link);
+  const nlohmann::json sent_diagram = diagram_of(tab);
   const bool sends_step = has_selected_step(tab);
   const OtherBrowser other;
   for (const bool is_figure : {false, true}) {
@@ -211,6 +236,9 @@ inline void check_shared(BrowserTab& tab, float width, float height) {
     CHECK_MESSAGE(
         (toast.empty() || (!is_figure && receiver.window().seen()["toast_tone"] != "bad")), toast);
     if (is_figure) CHECK(receiver.storage().empty());
+    if (is_figure || sent_diagram.is_null()) continue;
+    receiver.window().press("tab.time");  // on a phone
+    CHECK(diagram_of(receiver) == sent_diagram);
   }
 }
 

@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "core/library/library.h"
+#include "core/verify/findings/found_scenario.h"
 #include "tests/ui/browser_tab.h"
 
 namespace netsplit::ui {
@@ -82,6 +84,7 @@ class RandomWalk {
                                   "start:designs",
                                   "start:learn",
                                   "lab",
+                                  "open:2pc-blocking",
                                   "learn:lock-fenced/2",
                                   "learn:play-fencing",
                                   "learn:try-lock-fenced",
@@ -129,6 +132,10 @@ class RandomWalk {
     } else if (screen == "lab") {
       choose({"seek:" + time, "end", "step", "next_node", "select_event:" + row, "sequence",
               "sequence_step:" + row, "every_message", "compare", "answer:0"});
+      if (below(2) == 0) tab_.window().press("tab.time");  // on a phone
+      const std::string node = tab_.workspace().session().node_name({0});
+      choose({"time_zoom:in", "time_zoom:in", "time_pan:right", "time_fit", "time_axis:logical",
+              "time_axis:real", "hide_line:" + node, "move_line:" + node + ",1", "step"});
     } else if (screen == "design") {
       tab_.workspace().checker.verify_ms_max = 20;
       choose({"verify", "design:run", "design:result", "design:comparison", "design:verdict",
@@ -317,6 +324,63 @@ TEST_CASE("navigation: sharing a playground leaves its chart as it was") {
   CHECK(tab.window().copied.starts_with("#v1."));
   tab.window().key(ImGuiKey_Escape);
   CHECK(tab.window().seen()["diagram"] == before);
+}
+
+TEST_CASE("navigation: a share link and the address keep the lab's status and zoom") {
+  BrowserTab tab(1366, 768, "#2pc-blocking");
+  for (const char* command : {"lab", "step", "step", "step", "step", "time_zoom:in"})
+    tab.command(command);
+  check_shared(tab, 390, 844);
+  REQUIRE(tab.window().seen()["run_status"] == "A violation follows");
+  tab.command("step");  // the address now has no trace hash
+  const nlohmann::json diagram = diagram_of(tab);
+  tab.reload();
+  CHECK(tab.window().seen()["run_status"] == "A violation follows");
+  CHECK(diagram_of(tab) == diagram);
+}
+
+TEST_CASE("navigation: Share on the first screen shares the run that the user has broken") {
+  BrowserTab tab(1366, 768);
+  tab.workspace().host.page_address = [] { return "https://example.org/"; };
+  const auto crash = [](Workspace& demo) {
+    demo.command("crash_node:storage");
+    demo.command("pause");
+  };
+  tab.workspace().screen->with_shared_run(tab.workspace(), crash);
+  Harness& window = tab.window();
+  REQUIRE(window.press("share"));
+  tab.settle();
+  const std::string link = window.copied.substr(window.copied.find('#'));
+  REQUIRE(window.press("share.embed"));
+  CHECK(window.copied.contains("?figure&amp;still=play-fencing" + link + "\""));
+  const picture::Picture picture = tab.workspace().draw_picture();
+  CHECK(picture.description.contains("Down: "));
+  CHECK_FALSE(picture.description.contains("Break a distributed system"));
+  CHECK(tab.address() == "#/");
+  CHECK(tab.workspace().scenario.id != "play-fencing");  // the open run stays
+  tab.load(link);
+  CHECK(tab.screen() == "playground");
+  CHECK(tab.window().node("storage")["condition"] == "down");
+}
+
+TEST_CASE("navigation: the command line's link to a playground opens the playground") {
+  for (const char* id : {"play-fencing", "play-diagram", "fig-timeout", "try-lock-fenced"}) {
+    Scenario own = *find_scenario(id);
+    own.title = "My playground";
+    const std::string link = link_to(own).value();
+    for (const bool is_figure : {false, true}) {
+      INFO(std::string(id), is_figure ? " as a figure" : "");
+      const auto buttons_at = [&](const std::string& address) {
+        BrowserTab tab(720, 600, address, is_figure);
+        CHECK(tab.screen() == "playground");
+        CHECK(tab.window().seen()["toast"] == "");
+        std::set<std::string> names{tab.workspace().is_playing() ? "playing" : "paused"};
+        for (const Control& control : tab.workspace().controls.list) names.insert(control.name);
+        return names;
+      };
+      CHECK(buttons_at(link) == buttons_at("#" + std::string(id)));
+    }
+  }
 }
 
 TEST_CASE("navigation: a random walk loses no work and shows no stale verdict") {

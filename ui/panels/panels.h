@@ -137,6 +137,7 @@ void carried_code_panel(Workspace& workspace, Column& column);
 void twin_panel(Workspace& workspace, Column& column);
 void properties_panel(RunDocument& document, Column& column);
 std::string violation_reason(const PropertyState& state);
+std::string status_headline(const Scene& scene);
 float status_height(const Scene& scene, float width);
 void status_line(Workspace& workspace, Column& column);
 

@@ -76,19 +76,20 @@ void link_part(Workspace& workspace, Column& column) {
 }
 
 // A link to a changed scenario of the library names the still picture that precedes the figure.
-std::string figure_html(const Workspace& workspace, const ShareState& state) {
+std::string figure_html(const Workspace& workspace, const Workspace& shared,
+                        const ShareState& state) {
   std::string query = "?figure";
   if (state.theme != 0) query += state.theme == 1 ? "&theme=light" : "&theme=dark";
   const ParsedAddress address = parse_address(workspace.shared_link).value();
-  if (!is_page(workspace.screen->kind()) && !address.is_experiment &&
-      find_scenario(workspace.scenario.id) != nullptr)
-    query += "&still=" + workspace.scenario.id;
-  const std::string& own_title = workspace.figure_text.title;
-  const std::string& subject = own_title.empty() ? workspace.screen_title : own_title;
+  if (!is_page(shared.screen->kind()) && !address.is_experiment &&
+      find_scenario(shared.scenario.id) != nullptr)
+    query += "&still=" + shared.scenario.id;
+  const std::string& own_title = shared.figure_text.title;
+  const std::string& subject = own_title.empty() ? shared.screen_title : own_title;
   const std::string title = subject.empty() ? "Netsplit" : subject + " \u2013 Netsplit";
   return "<iframe src=\"" + xml_escaped(workspace.url_of(query + workspace.shared_link)) +
          "\" title=\"" + xml_escaped(title) + R"(" width="100%" height=")" +
-         std::to_string(workspace.screen->figure_height_css()) +
+         std::to_string(shared.screen->figure_height_css()) +
          R"(" loading="lazy" style="display: block; max-width: 900px; box-sizing: border-box; )"
          R"(border: 1px solid #8886; border-radius: 10px"></iframe>)";
 }
@@ -151,10 +152,13 @@ void figure_part(Workspace& workspace, ShareState& state, Column& column) {
   const bool knows_site = !workspace.url_of("").empty();
   if (!is_page(workspace.screen->kind())) figure_text_fields(workspace, state, column);
   column.heading(t("HTML for your page"));
-  if (knows_site)
-    copy_row(workspace, column, "share.embed", figure_html(workspace, state));
-  else
+  if (knows_site) {
+    workspace.screen->with_shared_run(workspace, [&](const Workspace& shared) {
+      copy_row(workspace, column, "share.embed", figure_html(workspace, shared, state));
+    });
+  } else {
     share_note(column, t("The HTML of a figure needs the address of a Netsplit site."));
+  }
   Column choices = preview_part(workspace, state, column);
   choices.heading(t("Theme"));
   choice_row(workspace, choices, "share.theme", std::array{t("System"), t("Light"), t("Dark")},

@@ -114,6 +114,8 @@ std::string violation_reason(const PropertyState& state) {
                                    : translated(state.witness.why_phrase());
 }
 
+std::string status_headline(const Scene& scene) { return run_status(scene).headline; }
+
 float status_height(const Scene& scene, float width) {
   const RunStatus status = run_status(scene);
   return status_head_height(scene) + status_reason_height(status, width) +

@@ -53,11 +53,13 @@ ScreenKind screen_of_link(const ShareLink& link) {
       !is_recording(scenario.setup) && scenario.id.empty() && scenario.lesson.empty() &&
       !scenario.playground)
     return ScreenKind::design;
+  if (!scenario.playground || !scenario.lesson.empty() || !link.compared.empty() ||
+      scenario.setup.manual)
+    return ScreenKind::lab;
+  // The command line runs a playground to an end, but its link is about the playground itself.
+  if (!link.names_moment()) return ScreenKind::playground;
   const bool is_finished = link.hash && !link.unfinished;
-  const bool is_playground = scenario.playground && !scenario.playground->exercise &&
-                             scenario.lesson.empty() && link.compared.empty() &&
-                             !scenario.setup.manual && !is_finished;
-  return is_playground ? ScreenKind::playground : ScreenKind::lab;
+  return is_finished || scenario.playground->exercise ? ScreenKind::lab : ScreenKind::playground;
 }
 
 Result<std::string> address_of_link(ScreenKind screen, ShareLink link) {

@@ -231,6 +231,8 @@ bool Playback::pass_link() {
       toast.is_drawn = !good || toast.stays;
     }
     const bool names_moment = goal.to_us > 0 || goal.to_step >= 0;
+    // The sender's run had ended, which decides its liveness properties and takes no further step.
+    if (good && names_moment && !goal.compared->unfinished) simulate_ahead(1);
     if (const PropertyState* found = names_moment ? nullptr : counterexample_of(*this))
       goal.to_step = static_cast<std::int64_t>(found->first_step);
     goal.compared.reset();

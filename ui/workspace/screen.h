@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/schema.h"
 #include "core/base/result.h"
 #include "core/library/share_link.h"
 #include "ui/toolkit/draw.h"
@@ -123,6 +124,11 @@ class Screen {
   // Shows what link() has written into the view, and removes each entry that it has used. After a
   // link has opened, this is called before each advance() until it returns true.
   virtual bool restore(Workspace& workspace, LinkView& view);
+  // Calls `use` with the workspace whose link and pictures Share offers. That is the window's own,
+  // unless this screen shows a run in another workspace.
+  virtual void with_shared_run(Workspace& window, FunctionRef<void(Workspace&)> use) {
+    use(window);
+  }
   // The text that Share copies if no address can hold what the screen shows. It is empty while
   // there is nothing to copy.
   virtual std::optional<std::string> shared_text() const { return std::nullopt; }

@@ -119,9 +119,12 @@ void Workspace::hand_out_link() {
     return copy_to_clipboard(
         *this, *text, phrase("Copied the result. To share the history itself, send its file."));
   }
-  const Result<std::string> link = share_link();
+  Result<std::string> link = std::string();
+  screen->with_shared_run(*this, [&](Workspace& shared) { link = shared.share_link(); });
   if (!link) return say_toast(link.error_phrase(), Tone::bad);
-  last_link = shared_link = link.value();
+  shared_link = link.value();
+  // The first screen keeps its own address, although it shares the run that it shows.
+  last_link = screen->kind() == ScreenKind::home ? address() : shared_link;
   keep_address();
   keep();
   link_due_s = 1e18;  // the address must keep the hash that this link carries

@@ -60,12 +60,23 @@ void HomeDemo::draw(Workspace& window, const Rect& rect, std::string_view title)
   if (std::exchange(opens_full_size_, false)) open_full_size(window);
 }
 
-void HomeDemo::open_full_size(Workspace& window) {
+void HomeDemo::as_playground(FunctionRef<void(Workspace&)> use) {
   const Scenario& listed = *find_scenario(home_playground);
-  figure_.scenario.playground->picture = listed.playground->picture;
-  figure_.scenario.summary = listed.summary;
-  figure_.figure_text = {};
-  const auto open = [&window, address = figure_.address()] {
+  Scenario& shown = figure_.scenario;
+  std::string picture = std::exchange(shown.playground->picture, listed.playground->picture);
+  std::string summary = std::exchange(shown.summary, listed.summary);
+  FigureText text = std::exchange(figure_.figure_text, {});
+  figure_.screen_title = translated(listed, listed.title);
+  use(figure_);
+  shown.playground->picture = std::move(picture);
+  shown.summary = std::move(summary);
+  figure_.figure_text = std::move(text);
+}
+
+void HomeDemo::open_full_size(Workspace& window) {
+  std::string address;
+  as_playground([&](const Workspace& playground) { address = playground.address(); });
+  const auto open = [&window, address] {
     Status opened = window.open_address(address);
     window.last_link.clear();  // the address did not come from the host, which must learn it
     window.changed();

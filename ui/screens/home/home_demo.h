@@ -21,6 +21,10 @@ class HomeDemo {
   // the playground.
   void draw(Workspace& window, const Rect& rect, std::string_view title);
 
+  // Calls `use` while the run has the title, the summary and the diagram of the library's
+  // playground, as the receiver of its link will see it.
+  void as_playground(FunctionRef<void(Workspace&)> use);
+
   bool is_moving() const;
   void write_state(JsonBuilder& out);
 

@@ -20,6 +20,9 @@ class HomeScreen : public PageScreen {
     demo_->write_state(out);
   }
   std::string short_address(const Workspace& workspace) const override;
+  void with_shared_run(Workspace& /*window*/, FunctionRef<void(Workspace&)> use) override {
+    demo_->as_playground(use);
+  }
   bool is_moving(const Workspace& /*workspace*/) const override { return demo_->is_moving(); }
 
  private:

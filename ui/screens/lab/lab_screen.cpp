@@ -9,6 +9,7 @@
 #include "core/library/library.h"
 #include "ui/screens/lab/lab_columns.h"
 #include "ui/screens/lab/lab_layout.h"
+#include "ui/screens/lab/lab_link.h"
 #include "ui/screens/lesson/lesson_mirror.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -201,6 +202,9 @@ void restore_branch_comparison(Workspace& workspace, LinkView& view) {
 }  // namespace
 
 void LabScreen::enter(Workspace& workspace) {
+  if (std::exchange(state_.viewed_document, workspace.document) != workspace.document)
+    workspace.time_view.reset(workspace.session().node_count());
+  if (workspace.is_live()) workspace.time_view.has_range = false;  // it may have played elsewhere
   workspace.stage.has_scenario_editor = state_.edited_document == workspace.document;
   if (!is_available(workspace, "edit", section_names[static_cast<std::size_t>(state_.section)]))
     state_.section = Section::lesson;
@@ -244,8 +248,11 @@ ShareLink LabScreen::link(const Workspace& workspace) const {
   if (state_.details_open) view["details"] = "on";
   if (workspace.pane > 0) view["pane"] = std::to_string(workspace.pane);
   if (workspace.chart != LowerChart::automatic) view["chart"] = enumerator_name_of(workspace.chart);
-  if (workspace.time_view.axis != Axis::real)
-    view["time_axis"] = enumerator_name_of(workspace.time_view.axis);
+  if (workspace.places.form == Form::narrow && state_.sheet != Sheet::overview &&
+      state_.sheet != Sheet::check)
+    view["sheet"] = enumerator_name_of(state_.sheet);
+  describe_simulated_part(workspace, view);
+  describe_diagram(workspace, view);
   describe_branch_comparison(workspace, view);
   for (std::size_t i = 0; const PlottedValue& value : workspace.views.plotted())
     view["plot" + std::to_string(i++)] = (value.node.empty() ? "" : value.node + ",") + value.name;
@@ -260,11 +267,16 @@ ShareLink LabScreen::link(const Workspace& workspace) const {
 bool LabScreen::restore(Workspace& workspace, LinkView& view) {
   if (workspace.pending_seek) return false;
   restore_branch_comparison(workspace, view);
-  if (!Screen::restore(workspace, view)) return false;
+  if (!restore_simulated_part(workspace, view) || !Screen::restore(workspace, view)) return false;
+  restore_diagram(workspace, view);
   if (const auto pane = take_number(view, "pane"); pane && *pane <= std::ssize(workspace.compared))
     workspace.pane = static_cast<std::size_t>(*pane);
-  for (const char* command : {"chart", "time_axis", "details"}) {
+  for (const char* command : {"chart", "details"}) {
     if (const auto argument = take_text(view, command)) workspace.command(command, *argument);
+  }
+  const std::optional<std::string> sheet = take_text(view, "sheet");
+  for (const Sheet one : {Sheet::time, Sheet::inspect, Sheet::data}) {
+    if (sheet == enumerator_name_of(one)) state_.sheet = one;
   }
   for (int i = 0; const auto value = take_text(view, "plot" + std::to_string(i)); ++i)
     workspace.command("plot", *value);
@@ -384,6 +396,7 @@ void LabScreen::draw(Workspace& workspace, const Rect& window) {
 }
 
 void LabScreen::write_mirror(JsonBuilder& out, Workspace& workspace) {
+  out.key("run_status").text(status_headline(workspace));
   write_lesson_position(out, workspace);
 }
 

@@ -22,6 +22,7 @@ struct LabState {
   Section section = Section::parameters;                  // of the scenario editor
   // The document whose scenario editor was open when the user left the lab.
   std::optional<std::uint64_t> edited_document;
+  std::optional<std::uint64_t> viewed_document;  // to which the diagram's zoom and lines belong
 };
 
 }  // namespace netsplit::ui
