@@ -98,7 +98,8 @@ picture::Picture record_grown_figure(Workspace& workspace, float width_css) {
   constexpr int attempts_max = 8;
   auto height_css = static_cast<float>(workspace.screen->figure_height_css());
   for (int attempt = 1;; ++attempt) {
-    picture::Picture drawn = record_figure(workspace, width_css, static_cast<int>(height_css), true);
+    picture::Picture drawn =
+        record_figure(workspace, width_css, static_cast<int>(height_css), true);
     const ImVec2 growth = requested_recording_growth();
     if ((growth.x <= 1 && growth.y <= 1) || attempt == attempts_max) return drawn;
     width_css = std::ceil(width_css * growth.x);

@@ -208,7 +208,7 @@ inline void check_shared(BrowserTab& tab, float width, float height) {
   if (before.contains("status") && sent["status"] == "A violation follows")
     before["status"] = sent["status"];
   CHECK(before == sent);
-  if (sent["screen"] == "home") {
+  if (tab.screen() == "home") {
     CHECK(link == "#play-fencing");
     return;
   }

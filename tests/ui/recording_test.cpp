@@ -136,12 +136,12 @@ TEST_CASE("recording: opening it puts away the tool, the editor, the checks and 
   window.frames(3);
   open_recording(window);
   window.frames(3);
-    const nlohmann::json seen = window.seen();
-    REQUIRE(seen["scenario"]["title"] == "A test");
-    CHECK(seen["tool"] == "select");
-    CHECK(seen["editing"] == "");
-    CHECK(seen["checker"]["open"] == false);
-    CHECK_FALSE(seen.contains("compare"));
+  const nlohmann::json seen = window.seen();
+  REQUIRE(seen["scenario"]["title"] == "A test");
+  CHECK(seen["tool"] == "select");
+  CHECK(seen["editing"] == "");
+  CHECK(seen["checker"]["open"] == false);
+  CHECK_FALSE(seen.contains("compare"));
 }
 
 TEST_CASE("recording: a lesson step can still be added and shared") {

@@ -122,8 +122,8 @@ TEST_CASE("request: each request of each protocol has an effect, or the window s
   int refused = 0;
   for (const ProtocolEntry& protocol : protocols()) {
     if (protocol.info->requests.empty()) continue;
-    for (const std::string& command : {"free_play:" + protocol.info->name, std::string("pause"),
-                                       std::string("seek:3000000")})
+    for (const std::string& command :
+         {"free_play:" + protocol.info->name, std::string("pause"), std::string("seek:3000000")})
       tab.command(command);
     const ProtocolInfo info = tab.workspace().session().protocol();
     REQUIRE(info.name == protocol.info->name);
@@ -131,7 +131,8 @@ TEST_CASE("request: each request of each protocol has an effect, or the window s
       const Session& session = tab.workspace().session();
       NodeId node{0};
       const auto handles = [&] {
-        const std::string& role = info.roles[static_cast<std::size_t>(session.node_role(node))].name;
+        const std::string& role =
+            info.roles[static_cast<std::size_t>(session.node_role(node))].name;
         return std::count(request.roles.begin(), request.roles.end(), role) > 0 &&
                session.node_condition(node) == Condition::up;
       };

@@ -235,8 +235,9 @@ TEST_CASE("timestamps: the lab counts those that it hides, and its picture has t
 TEST_CASE("timestamps: no lesson or playground about clocks hides one on a phone") {
   BrowserTab tab(390, 844);
   int pages_with_stamps = 0;
-  for (const std::string id : {"lamport", "lamport-mutex", "vector-conflict", "vector", "causal-order", "global-snapshot",
-                               "clock-order", "play-logical-clocks"}) {
+  for (const std::string id :
+       {"lamport", "lamport-mutex", "vector-conflict", "vector", "causal-order", "global-snapshot",
+        "clock-order", "play-logical-clocks"}) {
     const Scenario* scenario = find_scenario(id);
     REQUIRE_MESSAGE(scenario != nullptr, id);
     for (std::size_t page = 0; page <= scenario->lesson.size(); ++page) {

@@ -128,7 +128,8 @@ void request_overlay(Workspace& workspace, RequestState& state, float width, flo
   const bool is_pressed =
       button(workspace.controls, "request.send", column.take(control_row_height(workspace)),
              {.label = label, .loud = true, .enabled = !state.is_ignored});
-  if ((is_pressed || is_entered) && !state.is_ignored && send_asked_request(workspace, state.fields))
+  if ((is_pressed || is_entered) && !state.is_ignored &&
+      send_asked_request(workspace, state.fields))
     workspace.overlay = Overlay::none;
   state.height = end_dialog(dialog, column.y());
 }

@@ -50,7 +50,9 @@ picture::Picture* recorded_layer(const ImDrawList* list) {
   return list == nullptr ? nullptr : &(*recorded_layers)[list];
 }
 
-void request_larger_recording(ImVec2 factors) { requested_growth = ImMax(requested_growth, factors); }
+void request_larger_recording(ImVec2 factors) {
+  requested_growth = ImMax(requested_growth, factors);
+}
 
 ImVec2 requested_recording_growth() { return requested_growth; }
 

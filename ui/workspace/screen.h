@@ -12,8 +12,8 @@
 #include <variant>
 #include <vector>
 
-#include "core/base/schema.h"
 #include "core/base/result.h"
+#include "core/base/schema.h"
 #include "core/library/share_link.h"
 #include "ui/toolkit/draw.h"
 #include "ui/toolkit/json_builder.h"

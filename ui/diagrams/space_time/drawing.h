@@ -231,7 +231,7 @@ class SpaceTimeDrawing {
   std::vector<Span> spans_;      // the messages' lines, where there are few
   std::vector<Rect> taken_;      // by words and signs
   std::vector<std::pair<Rect, EventIndex>> stamp_areas_;  // where timestamps were drawn
-  std::vector<std::vector<LineStamp>> stamps_;  // by line
+  std::vector<std::vector<LineStamp>> stamps_;            // by line
   StampFit stamp_fit_;
   std::size_t hidden_stamps_ = 0;
   Scroll scroll_;

@@ -185,6 +185,7 @@ std::optional<TrialVerdict> RemedyComparison::verdict() const {
 }
 
 void RemedyComparison::describe(const Scene& scene, LinkView& view) const {
+  if (rerun_) view["rerun"] = std::to_string(rerun_->end_us);
   if (!trial_ || !is_remedy_on(scene.scenario, scene.session())) return;
   const Outcomes* shown = outcomes(scene);
   view["trial"] = std::to_string(shown != nullptr ? since_us_ : scene.timeline->cursor_us());
@@ -195,6 +196,11 @@ void RemedyComparison::describe(const Scene& scene, LinkView& view) const {
 }
 
 void RemedyComparison::restore(RunDocument& document, LinkView& view) {
+  if (const std::optional<Time> end_us = take_number(view, "rerun")) {
+    rerun_ = Rerun{*end_us, false};
+    begin_replay(document);
+    has_rewound_ = true;
+  }
   const std::optional<Time> since_us = take_number(view, "trial");
   if (!since_us || !is_remedy_on(document.scenario, document.session())) return;
   const Time latest_us =
@@ -206,7 +212,7 @@ void RemedyComparison::restore(RunDocument& document, LinkView& view) {
   has_prevented_harm_ = false;
   open_trial(document);
   is_busy_ = true;
-  if (!take_text(view, "replay") || !trial_) return;
+  if (!take_text(view, "replay") || !trial_ || is_replaying_) return;
   begin_replay(document);
   has_rewound_ = true;
 }
