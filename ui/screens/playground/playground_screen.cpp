@@ -292,6 +292,8 @@ bool PlaygroundScreen::restore(Workspace& workspace, LinkView& view) {
     exercise_->shows_answer = take_text(view, "answer").has_value();
   else
     state_.comparison.restore(workspace, view);
+  // The guide waits during a replay, so the search that it has begun would never finish.
+  if (workspace.live.is_replaying) state_.guide = {};
   if (workspace.has_storyline()) storyline_.restore(workspace, view);
   if (workspace.is_playing()) return true;
   if (state_.comparison.is_busy()) return false;
