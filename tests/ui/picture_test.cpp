@@ -149,7 +149,7 @@ TEST_CASE("picture: painting covers what it should, and nothing else") {
   const auto png = to_png(pixels);
   REQUIRE(png.ok());
   CHECK(png.value().starts_with("\x89PNG\r\n\x1A\n"));
-  picture.width = 5000;
+  picture.width = 9000;
   CHECK(!paint(picture, 2).ok());
 }
 

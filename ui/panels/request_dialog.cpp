@@ -127,7 +127,7 @@ void request_overlay(Workspace& workspace, RequestState& state, float width, flo
   const std::string label = t("Send to {}", {node});
   const bool is_pressed =
       button(workspace.controls, "request.send", column.take(control_row_height(workspace)),
-             {.label = label, .loud = true, .enabled = !state.is_ignored});
+             {.label = label, .loud = !state.is_ignored, .enabled = !state.is_ignored});
   if ((is_pressed || is_entered) && !state.is_ignored &&
       send_asked_request(workspace, state.fields))
     workspace.overlay = Overlay::none;

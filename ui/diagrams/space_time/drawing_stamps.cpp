@@ -30,6 +30,10 @@ float stamp_gap(const viz::Cell& cell) { return px(cell.kind == viz::Cell::Kind:
 // An event is at least this far from the ends of a timestamp that reaches across it.
 float stamp_inset(const viz::Cell& cell) { return stamp_gap(cell) / 2 + px(4); }
 
+float default_overhang(const viz::Cell& cell, bool is_board) {
+  return px(is_board ? 0 : 18) - stamp_inset(cell);
+}
+
 // The tip of the pointer is at the event, so that no neighbour's timestamp is taken for its own.
 void draw_stamp_pointer(Surface surface, const Rect& box, ImVec2 event, ImU32 color) {
   const float inset = std::min(px(6), box.w / 2);
@@ -141,7 +145,7 @@ StampRow SpaceTimeDrawing::place_stamps(std::span<const LineStamp> line, float s
 // Simultaneous events cannot be told apart at any scale, so their timestamps may be further away.
 float SpaceTimeDrawing::allowed_overhang(std::span<const LineStamp> line) const {
   if (line.empty()) return 0;
-  const float usual = px(stamp_fit_.is_board ? 0 : 18) - stamp_inset(*line.front().cell);
+  const float usual = default_overhang(*line.front().cell, stamp_fit_.is_board);
   const float unavoidable = place_stamps(line, stretch_max()).overhang;
   return std::isfinite(unavoidable) ? std::max(usual, unavoidable + 1) : usual;
 }
@@ -239,8 +243,11 @@ void SpaceTimeDrawing::claim_stamps(const Scene& scene) {
   for (std::size_t i = 0; i < stamps_.size(); ++i) {
     std::vector<LineStamp>& line = stamps_[i];
     if (line.empty()) continue;
-    if (const float allowed = allowed_overhang(line);
-        place_stamps(line, stretch).overhang > allowed) {
+    // Where timestamps are hidden anyway, the others stay near their events.
+    const float allowed = stretch < stamp_fit_.stretch
+                              ? default_overhang(*line.front().cell, stamp_fit_.is_board)
+                              : allowed_overhang(line);
+    if (place_stamps(line, stretch).overhang > allowed) {
       const std::size_t count = line.size();
       thin_out_stamps(scene, line, allowed);
       hidden_stamps_ += count - line.size();
