@@ -7,8 +7,9 @@
 
 #include "core/base/assert.h"
 #include "core/base/hash.h"
+#include "core/library/challenge/answer.h"
+#include "core/library/challenge/rules.h"
 #include "core/library/library.h"
-#include "core/scenario/challenges/challenge.h"
 #include "core/scenario/json_reader.h"
 #include "ui/workspace/workspace.h"
 
@@ -31,9 +32,15 @@ std::string saved_name_of(const Scenario& reference) {
   return linked_challenge_prefix + format_hash(hasher.digest());
 }
 
-std::string attempt_identity(const Scenario& attempt) {
+// Only the player's part counts, because the attempt may contain an older copy of the challenge.
+std::string attempt_identity(const Scenario& reference, const Scenario& attempt) {
+  const Challenge& played = *attempt.challenge;
+  const Scenario current =
+      reference.challenge->kind == ChallengeKind::interview
+          ? challenge::with_answer(reference, played.interview.answer)
+          : challenge::attempt_at(reference, attempt.setup, played.answered_impossible);
   Hasher hasher;
-  hasher.text(write_scenario(attempt));
+  hasher.text(write_scenario(current));
   return format_hash(hasher.digest());
 }
 
@@ -73,7 +80,7 @@ std::string Attempt::unfinished_code() const {
 void Attempts::begin(Workspace& workspace, const Scenario& reference) {
   reference_ = reference;
   name_ = saved_name_of(reference);
-  blank_identity_ = attempt_identity(reference);
+  blank_identity_ = attempt_identity(reference_, reference);
   is_embedded_ = workspace.embedded;
   saved_.clear();
   refresh(workspace);
@@ -81,7 +88,8 @@ void Attempts::begin(Workspace& workspace, const Scenario& reference) {
 }
 
 void Attempts::open(const Scenario& attempt) {
-  Attempt opened{.content = attempt_content(attempt), .identity = attempt_identity(attempt)};
+  Attempt opened{.content = attempt_content(attempt),
+                 .identity = attempt_identity(reference_, attempt)};
   for (const bool is_shared : {false, true}) {
     if (is_shared && is_blank(opened)) break;  // nobody has shared the challenge as it was set
     for (const Attempt& saved : saved_) {
@@ -116,8 +124,9 @@ void Attempts::start_over(Workspace& workspace) {
 }
 
 void Attempts::edit(Workspace& workspace, const ShareLink& content) {
-  Attempt edited{
-      .content = content, .identity = attempt_identity(content.scenario), .is_shared = is_shared()};
+  Attempt edited{.content = content,
+                 .identity = attempt_identity(reference_, content.scenario),
+                 .is_shared = is_shared()};
   if (has_same_content(edited, shown_)) return;
   workspace.merge_progress_of_other_tabs();
   save(workspace, std::move(edited), may_overwrite(workspace));
@@ -166,7 +175,8 @@ void Attempts::refresh(Workspace& workspace) {
     if (!decoded.contains(entry.link)) {
       const std::optional<ShareLink> content = decode_attempt(entry.link);
       if (!content) continue;
-      decoded[entry.link] = {.content = *content, .identity = attempt_identity(content->scenario)};
+      decoded[entry.link] = {.content = *content,
+                             .identity = attempt_identity(reference_, content->scenario)};
     }
     Attempt& attempt = saved_.emplace_back(decoded.at(entry.link));
     attempt.key = entry.link.empty() ? "" : key;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/library/challenge/handout.h"
 #include "core/library/share_link_check.h"
 #include "ui/workspace/link_view.h"
 #include "ui/workspace/workspace.h"
@@ -19,6 +20,8 @@ Result<std::string> Workspace::encode_address(bool with_hash) const {
   const bool has_text = !figure_text.empty() && !is_page(screen->kind());
   if (std::string name = screen->short_address(*this); !name.empty() && !has_text) return name;
   ShareLink link = screen->link(*this);
+  // A link that is handed out has no solution. The window's own address keeps it, for a reload.
+  if (with_hash) link.scenario = challenge::without_solution(std::move(link.scenario));
   if (!figure_text.title.empty()) link.view["title"] = figure_text.title;
   if (!figure_text.caption.empty()) link.view["caption"] = figure_text.caption;
   ScreenKind kind = screen->kind();

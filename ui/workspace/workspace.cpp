@@ -69,7 +69,7 @@ Status Workspace::start(const Scenario& what, Result<Timeline> started, const De
   if (!started) return started.failure();
   leave_screen();
   toast = {};
-  if (run_screen) undo_stack.push(work());  // the first run is only a placeholder
+  undo_stack = {};  // Back returns to an earlier run, and Undo never does
   show_run(what, std::move(started).value());
   document = opened;
   left_challenge.reset();
@@ -193,7 +193,7 @@ Status Workspace::open_file(std::string_view text, std::string_view name) {
 Status Workspace::open_link(std::string_view text, std::optional<ScreenKind> on) {
   const Result<ShareLink> decoded = decode_share_link(text);
   if (!decoded) return decoded.failure();
-  const ShareLink& link = decoded.value();
+  ShareLink link = decoded.value();
   if (link.scenario.challenge) {
     Status started = start_challenge(
         {link.scenario, link.names_moment() ? std::optional(link.cursor_us) : std::nullopt});
@@ -204,6 +204,9 @@ Status Workspace::open_link(std::string_view text, std::optional<ScreenKind> on)
   }
   ScreenKind kind = on.value_or(screen_named_in(text).value_or(screen_of_link(link)));
   if (kind == ScreenKind::design && shows_network_alone()) kind = ScreenKind::lab;
+  // A playground has no end, so it cannot be compared with the command line's run of it.
+  const bool begins_playground = kind == ScreenKind::playground && !link.names_moment();
+  if (begins_playground) link.hash.reset();
   // A link to a finished run, as the command line prints, shows that run with its end.
   const bool is_finished = link.hash && !link.unfinished && has_switch(link.scenario.setup);
   const Status started = start(
@@ -214,6 +217,7 @@ Status Workspace::open_link(std::string_view text, std::optional<ScreenKind> on)
   if (!started) return started;
   note_linked_run(link.scenario);
   if (screen->kind() != ScreenKind::lesson) seek_moment_of(link);
+  if (begins_playground) begin_playground(*this);
   begin_arrival(link);
   open_code_editor();
   return Done{};

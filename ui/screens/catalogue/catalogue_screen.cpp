@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "core/base/names.h"
+#include "core/library/catalogue_topics.h"
 #include "core/library/library.h"
 #include "ui/panels/top_bar.h"
 #include "ui/screens/catalogue/catalogue_search.h"
-#include "ui/screens/catalogue/catalogue_topics.h"
 #include "ui/screens/catalogue/course_progress.h"
 #include "ui/screens/catalogue/library_sections.h"
 #include "ui/screens/catalogue/own_sections.h"

@@ -4,11 +4,11 @@
 #include <utility>
 #include <vector>
 
+#include "core/library/catalogue_topics.h"
 #include "core/library/challenge/rules.h"
 #include "core/library/library.h"
 #include "core/library/topics.h"
 #include "ui/panels/playground_cards.h"
-#include "ui/screens/catalogue/catalogue_topics.h"
 #include "ui/screens/catalogue/course_progress.h"
 #include "ui/screens/catalogue/own_sections.h"
 #include "ui/text/strings.h"

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/library/challenge/editable_code.h"
+#include "core/library/challenge/handout.h"
 #include "core/library/challenge/moves.h"
 #include "core/library/challenge_map.h"
 #include "core/library/library.h"
@@ -285,7 +286,7 @@ Status show_solution(Workspace& workspace, ChallengePlay& play) {
 }
 
 Result<std::string> attempt_link(const ChallengePlay& play) {
-  return encode_share_link(attempt_content(shared_attempt(play)));
+  return encode_share_link(attempt_content(challenge::without_solution(shared_attempt(play))));
 }
 
 Status copy_attempt_link(Workspace& workspace, const ChallengePlay& play) {

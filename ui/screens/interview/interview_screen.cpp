@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/library/challenge/handout.h"
 #include "core/library/library.h"
 #include "ui/panels/top_bar.h"
 #include "ui/screens/challenge/attempt_choice.h"
@@ -149,7 +150,9 @@ std::optional<Status> InterviewScreen::command(Workspace& workspace, std::string
     (void)actions::show_every_message(workspace, argument);
     play_.explain_shown_run(workspace);
   } else if (name == "share") {
-    const Result<std::string> address = encode_share_link(link(workspace));
+    ShareLink shared = link(workspace);
+    shared.scenario = challenge::without_solution(std::move(shared.scenario));
+    const Result<std::string> address = encode_share_link(shared);
     if (!address) return address.failure();
     workspace.copy_link(address.value());
   } else if (name == "show") {
