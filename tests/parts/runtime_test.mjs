@@ -155,7 +155,7 @@ test('a failure that nothing handles, or whose fields are lost, gets a warning',
       Explain() { throw Object.assign(new Failure('no'), { retryAfter: 1 }); }
     },
   });
-  assert_warning({ nodes, drive: ({ app }) => { app.Refuse({}); } },
+  assert_warning({ nodes, drive: ({ app }) => { app.Refuse({}); }, restartAfter: 'never' },
     /Driver does not handle a failure of its call Refuse/);
   assert_warning({ nodes, drive: ({ app }) => outcome(app.Explain({})) }, /not its retryAfter/);
   for (const drive of [
