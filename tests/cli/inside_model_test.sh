@@ -63,5 +63,11 @@ for bound in 'maxAtOnce: 1' 'maxDuration: "1s"'; do
   grep -q '"restart"' small.json || fail "shrinking keeps the restart under $bound"
 done
 
+# Scheduled faults that the model would not let a search inject do not keep the run from shrinking.
+watcher "{ at: '100ms', cut: ['p1', ['p2', 'p3']] }, { at: '200ms', delay: { from: 'p1' }, by: '1s' }, $crash" \
+  '{ crash: true }, network: { fifo: true }' 'p1.condition === "down"'
+expect 0 shrink watcher.js
+prints "still violated with 1 schedule entry"
+
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"

@@ -41,6 +41,11 @@ FaultKind kind_of_cut(const Input& input) {
   return input.one_way ? FaultKind::one_way : FaultKind::partition;
 }
 
+// The limits on cuts count single links, so they cannot allow a cut between groups.
+bool cuts_several_links(const Input& input) {
+  return input.action == Action::cut && input.groups[0].size() * input.groups[1].size() > 1;
+}
+
 bool heals(const Input& heal, const Input& cut) {
   if (heal.groups.size() < 2) return true;
   return cut.action == Action::cut && std::is_permutation(heal.groups.begin(), heal.groups.end(),
@@ -308,9 +313,7 @@ class FaultRules::Walk {
 
   void cut_links(const WalkedEntry& entry) {
     const Input& input = *entry.input;
-    // The limits count single links, and a cut between groups has several.
-    if (!entry.own && input.action == Action::cut &&
-        input.groups[0].size() * input.groups[1].size() > 1) {
+    if (!entry.own && cuts_several_links(input)) {
       const FaultBounds& limits = bounds(FaultKind::cut);
       require(FaultKind::cut, Rule::count, !limits.max_count);
       require(FaultKind::cut, Rule::at_once, !limits.max_at_once);
@@ -426,6 +429,8 @@ FaultModel FaultRules::model_for_shrinking(const Setup& run) const {
     limits.max_duration_us = is_allowed ? model_.bounds(kind).max_duration_us : 1;
     walk.widen(kind, limits);
   }
+  if (std::any_of(run.script.begin(), run.script.end(), cuts_several_links))
+    widened.kinds[static_cast<std::size_t>(FaultKind::cut)]->max_at_once.reset();
   return widened;
 }
 

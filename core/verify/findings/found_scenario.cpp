@@ -37,7 +37,9 @@ void keep_inside_model(check::ShrinkPlan& plan, const check::FaultModel& model, 
                     const Setup& candidate, const Counters& counters) {
     Setup without_faults = candidate;
     without_faults.script.clear();
-    return !check::FaultRules(widened, without_faults).exceeded_by(candidate, counters);
+    Setup outages = candidate;
+    std::erase_if(outages.script, [](const Input& entry) { return is_message_move(entry.action); });
+    return !check::FaultRules(widened, without_faults).exceeded_by(outages, counters);
   };
 }
 
