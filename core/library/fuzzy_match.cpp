@@ -20,8 +20,8 @@ int match_rank(std::string_view query, std::string_view title, std::string_view 
     if (place == 0) {
       rank += 4;
     } else if (place != std::string::npos) {
-      rank += in_title.find(" " + word) != std::string::npos ? 3 : 1;
-    } else if (in_kind.find(word) == std::string::npos) {
+      rank += in_title.contains(" " + word) ? 3 : 1;
+    } else if (!in_kind.contains(word)) {
       return 0;
     }
   }
