@@ -1,9 +1,9 @@
 // No link that the window copies for a teacher's own challenge contains the solution.
 #include <doctest/doctest.h>
 
-#include "core/library/library.h"
 #include "core/library/share_link.h"
 #include "core/scenario/challenges/challenge.h"
+#include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
 
 namespace netsplit::ui::handout_link_test {
@@ -11,7 +11,7 @@ namespace netsplit::ui::handout_link_test {
 TEST_CASE("handout: both ways to share an own challenge or problem leave out its solutions") {
   for (const char* id : {"break-lock", "rate-limiter"}) {
     CAPTURE(id);
-    Scenario own = *find_scenario(id);
+    Scenario own = test::experiment(id);
     own.id = "mine";
     Harness window(1366, 768);
     REQUIRE(window.app->open_file(write_scenario(own), "mine.json"));
