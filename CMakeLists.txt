@@ -72,7 +72,7 @@ endfunction()
 
 # Moves the files that the window calls from one list of sources to another. If the page's link lacks a symbol, add its file here.
 function(netsplit_move_to_window from to)
-  set(called "/(check/(call_numbers|check|fault_bounds|visible_data)|fuzz/node_comparison|verify/verify|findings/saved_finding\
+  set(called "/(check/(call_numbers|check|fault_bounds|visible_data)|fuzz/node_comparison|verify/verify|findings/(model_gate|saved_finding)\
 |drivers/(check_search|check_verdict|search_options|sweep_plan)|variations/run_differences\
 |report/(compare|explanation_text|judged_history)|jobs/(fields_json|history_job|job_text))\\.cpp$")
   set(moved ${${from}})

@@ -16,8 +16,8 @@
 namespace netsplit::test::proof_audit_test {
 namespace {
 
-VerifyReport verified(const std::string& source, std::uint32_t forced, std::uint64_t runs = 200,
-                      std::uint32_t faults_to_prove = 0) {
+VerifyReport report_on(const std::string& source, std::uint32_t forced, std::uint64_t runs,
+                       std::uint32_t faults_to_prove) {
   script::run_scripts();
   const Result<Scenario> scenario = parse_scenario(source, "design.js");
   REQUIRE_MESSAGE(scenario.ok(), (scenario.ok() ? "" : scenario.error()));
@@ -25,7 +25,12 @@ VerifyReport verified(const std::string& source, std::uint32_t forced, std::uint
   request.runs_max = runs;
   request.forced_reductions = forced;
   request.faults_to_prove = faults_to_prove;
-  VerifyReport report = verify_scenario(scenario.value(), request, {}).value();
+  return verify_scenario(scenario.value(), request, {}).value();
+}
+
+VerifyReport verified(const std::string& source, std::uint32_t forced, std::uint64_t runs = 200,
+                      std::uint32_t faults_to_prove = 0) {
+  VerifyReport report = report_on(source, forced, runs, faults_to_prove);
   for (const VerifiedProperty& property : report.properties) REQUIRE(!property.counterexample);
   return report;
 }
@@ -106,10 +111,11 @@ export const always = { once: atMostOnce(({ payments }) => payments.charged) };
   CHECK(verified(source, 0).properties.front().status() == VerifiedProperty::Status::not_tested);
 }
 
-TEST_CASE("proof audit: with hidden dates, a failure that nothing handles still prevents a proof") {
+TEST_CASE("proof audit: with hidden dates, a failure that nothing handles still crashes its node") {
   const std::string source = R"js(
 import { Cache, Client, design } from "netsplit/parts";
 export class Shop {
+  static crashes = false;
   async Order(ctx) {
     const { cache } = ctx.parts;
     const end = Date.now() + 1000;
@@ -122,10 +128,9 @@ export class Shop {
 export const scenario = design({
   user: Client.with({ attempts: 1, call: ({ shop }) => shop.Order({}) }), shop: Shop, cache: Cache,
 });
-export const always = { fine: ({ parts }) => parts.cache.value("a") === 2 ? "Two." : undefined };
+export const always = { up: ({ parts }) => parts.shop.condition === "down" ? "Down." : undefined };
 )js";
-  CHECK(verified(source, 0, 20, 2).properties.front().status() ==
-        VerifiedProperty::Status::not_tested);
+  CHECK(report_on(source, 0, 20, 2).properties.front().counterexample);
 }
 
 TEST_CASE("proof audit: a poller that cannot pause is not blamed for a value between two polls") {

@@ -127,7 +127,8 @@ TEST_CASE("repetition: a measurement that is stopped early still affords faults 
 }
 
 TEST_CASE("repetition: shrinking shortens a long run that is stuck") {
-  const Setup own = design("every('1s', ping);" + long_ttl + "this.done = true;")->setup();
+  const Setup own =
+      design("every('1s', ping); try { " + long_ttl + "this.done = true; } catch {}")->setup();
   fuzz::Finding finding{"done", PropertyKind::finally, own};
   finding.setup.script = {on_message(Action::drop, milliseconds(50), 2)};
   finding.setup.until_us = hours(2);

@@ -118,10 +118,11 @@ class MenuTour {
 
 // NETSPLIT_WALKS sets the number of seeds.
 TEST_CASE("window: it survives every entry of every menu, in a run's past and at its end") {
+  // The first run has edits, so that the main menu offers Undo.
   const std::vector<Names> runs{
-      {"open:2pc-blocking", "end"},
       {"open:lock-gc-pause", "partition:alice,lock", "crash_node:bob", "end",
        "select_tool:partition"},
+      {"open:2pc-blocking", "end"},
       {"open:raft-election", "manual:on", "end"},
       {"open:play-raft", "lab", "pause", "pause_node:s3", "seek:60000000"},
       {"open:lock-gc-pause", "end", "seek:1000000", "isolate:alice", "pause_node:lock", "end"},
