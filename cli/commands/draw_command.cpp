@@ -214,9 +214,9 @@ int draw_command(const DrawOptions& options) {
   window.refresh();
   if (plan.value().frames > 0) return draw_frames(window, plan.value(), options.out);
   const Plan& how = plan.value();
-  const Status written =
-      how.is_sequence ? save_sequence(file, window, how, options)
-                      : save_picture(file, options.out, drawn_run(window, how), how.scale);
+  const Status written = how.is_sequence
+                             ? save_sequence(file, window, how, options)
+                             : save_picture(file, options.out, drawn_run(window, how), how.scale);
   if (!written) return refuse(written.error());
   note_missing_letters(options.out);
   return as_expected;

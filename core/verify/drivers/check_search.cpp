@@ -91,12 +91,12 @@ check::CheckOptions unrelaxed_options_of(const Scenario& scenario, bool timed) {
 // The window's requests spell out the default bounds.
 bool replaces_fault_bounds(const CheckRequest& request, const CheckRequest& defaults) {
   using R = CheckRequest;
-  for (CheckRequest::Bound R::*bound :
-       {&R::drops, &R::duplicates, &R::crashes, &R::pauses, &R::delays, &R::clock_steps,
-        &R::drift_ppm, &R::max_pause_us, &R::max_latency_us, &R::clock_step_us}) {
-    if (request.*bound && request.*bound != defaults.*bound) return true;
-  }
-  return false;
+  const auto bounds = {&R::drops,          &R::duplicates,   &R::crashes,   &R::pauses,
+                       &R::delays,         &R::clock_steps,  &R::drift_ppm, &R::max_pause_us,
+                       &R::max_latency_us, &R::clock_step_us};
+  return std::any_of(bounds.begin(), bounds.end(), [&](CheckRequest::Bound R::*bound) {
+    return request.*bound && request.*bound != defaults.*bound;
+  });
 }
 
 // In the untimed check, any step can be arbitrarily late.
