@@ -190,7 +190,7 @@ lab.test('pasting another design with the same title keeps both, and a challenge
   await at.command('code');
   await at.until(async () => (await text(at)).includes('BEGIN your code'), 'the editor has the attempt');
   await append(at, '// tried');
-  await at.until(() => at.page.evaluate(() => netsplit.designs.all().length === 3), 'the attempt is saved');
+  await at.until(() => at.page.evaluate(() => /fix-lost-update\/\w+:own:/.test(netsplit.kept())), 'the attempt is saved');
   await lists(at, ['Checkout (2)', 'Checkout']);
 }, options);
 
