@@ -76,7 +76,7 @@ lab.test('what cannot be read or run is told with its line, the page lives on, a
     ['for (;;) {}', /5 million steps/],
     ['this.Call(ctx, from)', /nested too deeply/],
     ['for (const all = [];;) all.push(new Array(1000).fill(0))', /64 MiB/],
-    ['('.repeat(20_000), /(nested too deeply|more stack).*last working version/],
+    ['('.repeat(20_000), /(nested too deeply|more stack).*earlier version, which has an error too/],
   ]) {
     await write(at, starter.replace('this.disk.served += 1', instead));
     await says(at, '#status', told);
