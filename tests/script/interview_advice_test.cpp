@@ -36,7 +36,7 @@ bool reaches(const char* id, const Answer& answer, const Replacements& replaceme
   Scenario problem = experiment(id);
   std::string code = *problem.setup.code.text;
   for (const auto& [from, to] : replacements) {
-    REQUIRE_MESSAGE(code.contains(from), from);
+    REQUIRE(code.contains(from));
     code.replace(code.find(from), from.size(), to);
   }
   code += "export const sometimes = { expected({ parts }) { if (" + condition +
