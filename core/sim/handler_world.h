@@ -50,6 +50,7 @@ class HandlerWorld : public WorldBase {
   }
 
   const Params& params() const { return params_; }
+  // NOLINTNEXTLINE(bugprone-derived-method-shadowing-base-method): it adds only the state's type
   const NodeSlot& node(NodeId id) const {
     return static_cast<const NodeSlot&>(WorldBase::node(id));
   }
