@@ -6,8 +6,8 @@
 
 namespace netsplit {
 
-// Sets `restart_after_us` if the scenario's script can have a Failure, and keeps a stated value
-// unless crashes are permanent. Stored runs may lack the value, so call this for every new run.
+// Sets `restart_after_us` if the scenario has a script, and keeps a stated value unless crashes are
+// permanent. Stored runs may lack the value, so call this for every new run.
 Scenario with_crashing_failures(Scenario scenario);
 
 }  // namespace netsplit
