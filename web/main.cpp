@@ -108,6 +108,7 @@ struct Page {
   unsigned frames = 0;
   std::vector<ui::SavedDesign> designs;
   std::function<void()> confirm_copy;
+  std::string written_session;
   std::function<bool()> waiting;  // what is opened when the interpreter is there
 };
 Page page;
@@ -253,7 +254,9 @@ std::string stored_session() {
 // A session that this version cannot read is not overwritten, because another version may read it.
 void store_session(const std::string& text) {
   const std::string before = stored_session();
-  if (!before.empty() && !ui::read_saved_session(before)) js_set_kept_aside();
+  if (!before.empty() && before != page.written_session && !ui::read_saved_session(before))
+    js_set_kept_aside();
+  page.written_session = text;
   js_keep(text.c_str());
 }
 

@@ -188,7 +188,7 @@ void Attempts::refresh(Workspace& workspace) {
   list_distinct_attempts();
 }
 
-// Of equal attempts, the player's own one is listed, and it counts as accepted if any of them is.
+// The list prefers the player's own copy of an attempt, which counts as accepted if any copy is.
 void Attempts::list_distinct_attempts() {
   listed_.clear();
   for (const Attempt& attempt : saved_) {

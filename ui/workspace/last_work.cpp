@@ -1,5 +1,7 @@
 // Hands the saved session to the host, and decides which run the next visit continues.
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "core/library/library.h"
 #include "ui/workspace/work_file.h"
@@ -29,16 +31,20 @@ bool Workspace::shows_unchanged_link() const {
 }
 
 void Workspace::merge_progress_of_other_tabs() {
-  if (const auto other = read_saved_session(host.kept_now ? host.kept_now() : ""))
-    saved.merge_progress(other.value());
+  std::string text = host.kept_now ? host.kept_now() : "";
+  if (text == stored_.text) return;
+  const Result<SavedSession> other = read_saved_session(text);
+  stored_ = {std::move(text), std::nullopt};
+  if (!other) return;
+  stored_.work = other.value().work;
+  saved.merge_progress(other.value());
 }
 
 void Workspace::keep() {
   if (!host.keep || embedded) return;
   note_finished_lesson();
-  const Result<SavedSession> stored = read_saved_session(host.kept_now ? host.kept_now() : "");
-  if (stored) saved.merge_progress(stored.value());
-  const std::string last_work = stored ? stored.value().work : saved.work;
+  merge_progress_of_other_tabs();
+  const std::string last_work = stored_.work.value_or(saved.work);
   // Looking at somebody's link must not replace a run that the user has made.
   if (holds_own_run(last_work) && shows_unchanged_link()) {
     saved.work = last_work;
@@ -49,7 +55,8 @@ void Workspace::keep() {
     if (parsed.screen && parsed.rest.empty())
       saved.work = write_scenario(screen->link(*this).scenario);
   }
-  host.keep(write_saved_session(saved));
+  stored_ = {write_saved_session(saved), saved.work};
+  host.keep(stored_.text);
 }
 
 }  // namespace netsplit::ui

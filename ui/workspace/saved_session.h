@@ -59,7 +59,7 @@ struct SavedSession {
   std::string add_attempt(const std::string& challenge, const SavedAttempt& attempt);
 
   // Adds the finished lessons, the better solutions, the penalties and the attempts of another tab.
-  // Of two versions of an attempt, the later one stays.
+  // The later version of an attempt replaces the earlier one.
   void merge_progress(const SavedSession& other);
   // The same for a session from a file. Both sides may have edited an attempt since the file was
   // saved, so both versions stay.

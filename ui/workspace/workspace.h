@@ -189,6 +189,13 @@ struct Workspace : RunDocument {
   void continue_arrival();
   void follow_address();
 
+  // The session that this window has last read from the host, or written to it.
+  struct StoredSession {
+    std::string text;
+    std::optional<std::string> work;  // none if the text cannot be read
+  };
+
+  StoredSession stored_;
   std::optional<LinkedRun> linked_run_;
   std::string plain_address_;  // `last_link` without the run's hash
   bool was_busy_ = false;

@@ -96,7 +96,9 @@ const std::vector<SavedDesign>& CatalogueScreen::designs(const Workspace& worksp
 // Decoding the links is too slow for every frame.
 const std::vector<ShareLink>& CatalogueScreen::linked_attempts(const Workspace& workspace) {
   const SavedSession& saved = workspace.saved;
-  if (std::exchange(decoded_attempt_count_, saved.attempts.size()) != saved.attempts.size())
+  std::int64_t revisions = 0;  // every new or edited attempt increases the sum
+  for (const auto& [key, attempt] : saved.attempts) revisions += attempt.revision + 1;
+  if (std::exchange(decoded_revisions_, revisions) != revisions)
     linked_attempts_ = attempts_at_linked_challenges(saved);
   return linked_attempts_;
 }

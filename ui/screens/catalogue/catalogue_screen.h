@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
@@ -52,7 +53,7 @@ class CatalogueScreen : public PageScreen {
   std::size_t topic_in_view_ = 0;
   std::optional<std::size_t> wanted_topic_;
   std::vector<ShareLink> linked_attempts_;
-  std::size_t decoded_attempt_count_ = 0;
+  std::int64_t decoded_revisions_ = 0;
   std::vector<SavedDesign> designs_;
   double designs_expire_s_ = 0;
   std::string deleting_;
