@@ -23,9 +23,8 @@ SummaryLines answer_summary(const Scenario& reference, const Scenario& attempt) 
   if (!steps) return {translated(steps.error_phrase())};
   SummaryLines lines;
   for (const challenge::PlacedStep& one : steps.value()) {
-    std::string text(translated(reference, one.step->text));
-    if (const std::size_t slot = text.find("{}"); slot != std::string::npos)
-      text.replace(slot, 2, translated(reference, one.option->text));
+    const std::string text = challenge::step_sentence(translated(reference, one.step->text),
+                                                      translated(reference, one.option->text));
     lines.push_back(std::to_string(lines.size() + 1) + ". " + text);
   }
   return lines;

@@ -125,8 +125,7 @@ class DesignWriter {
     for (std::size_t i = 0; i < steps_.size(); ++i) {
       const auto [own_lane, step, option] = steps_[i];
       if (own_lane->id != lane) continue;
-      std::string text = step->text;
-      if (!option->id.empty()) text.replace(text.find("{}"), 2, option->text);
+      const std::string text = step_sentence(step->text, option->text);
       add_line(indentation + 2 * closers.size(), "// " + std::to_string(i + 1) + ". " + text);
       std::string code = option->code;
       if (!step->closes.empty()) {
@@ -373,6 +372,13 @@ std::vector<PlacedStep> offered_steps(const Interview& problem, const InterviewL
       offered.push_back({&lane, &step, &*option});
   }
   return offered;
+}
+
+std::string step_sentence(std::string_view step_text, std::string_view option_text) {
+  std::string text(step_text);
+  if (const std::size_t slot = text.find("{}"); slot != std::string::npos)
+    text.replace(slot, 2, option_text);
+  return text;
 }
 
 Result<std::vector<PlacedStep>> placed_steps(const Interview& problem, const Answer& answer) {

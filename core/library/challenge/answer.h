@@ -25,6 +25,9 @@ struct PlacedStep {
   std::string entry() const { return step->id + (option->id.empty() ? "" : ":" + option->id); }
 };
 
+// A step's sentence, with the chosen option in place of its "{}".
+std::string step_sentence(std::string_view step_text, std::string_view option_text);
+
 // The answer's steps, lane by lane. The candidate sees them numbered from 1, in this order.
 // Errors: the answer names something that its round does not offer, or repeats a step in a lane.
 Result<std::vector<PlacedStep>> placed_steps(const Interview& problem, const Answer& answer);

@@ -165,10 +165,10 @@ class AnswerColumn {
   void step(std::size_t number) {
     const Palette& p = palette();
     const auto [lane, own, option] = state_.steps[number - 1];
-    std::string text = said(own->text);
+    const std::string pattern = said(own->text);
     const std::string choice = said(option->text);
-    const std::size_t choice_at = std::min(text.find("{}"), text.size());
-    text.replace(choice_at, 2, choice);
+    const std::size_t choice_at = std::min(pattern.find("{}"), pattern.size());
+    const std::string text = challenge::step_sentence(pattern, choice);
     const float text_width = column_.width() - px(52);
     const std::vector<std::string_view> lines = draw::lines(Type::body, text, text_width);
     const float line = face(Type::body).line;

@@ -237,6 +237,7 @@ Status InterviewPlay::edit_step(Workspace& workspace, std::string_view verb,
 
 Status InterviewPlay::test(Workspace& workspace) {
   if (state_.phase == InterviewPhase::senseless) return Error{state_.order_problem.why};
+  if (state_.phase == InterviewPhase::searching) return Done{};
   if (state_.phase == InterviewPhase::replaying) show_run(workspace, design_.setup, "");
   JobRequest request;
   request.kind = JobKind::challenge;
