@@ -14,9 +14,7 @@ std::string extension_of(const std::string& path) {
 Status save_picture(OutputFile& file, const std::string& path, const picture::Picture& drawn,
                     float scale) {
   if (extension_of(path) != ".png") return file.save_or_print(picture::to_svg(drawn));
-  const auto pixels = picture::paint(drawn, picture::paintable_scale(drawn, scale));
-  if (!pixels) return pixels.failure();
-  const Result<std::string> bytes = picture::to_png(pixels.value());
+  const Result<std::string> bytes = picture::to_png(drawn, scale);
   if (!bytes) return bytes.failure();
   return file.save(bytes.value());
 }

@@ -97,8 +97,7 @@ Status add_stills(App& app, const std::string& name, bool has_preview,
   };
   add_variants(name, draw, files);
   if (!has_preview) return Done{};
-  const auto pixels = picture::paint(window_picture(workspace, link_preview_size), 1);
-  Result<std::string> png = pixels ? picture::to_png(pixels.value()) : pixels.failure();
+  Result<std::string> png = picture::to_png(window_picture(workspace, link_preview_size), 1);
   if (!png) return png.failure();
   files.push_back({"stills/" + name + ".png", std::move(png).value()});
   return Done{};

@@ -48,23 +48,20 @@ void Workspace::save_scenario() {
   save_bytes(file_stem() + ".json", write_scenario(screen->link(*this).scenario));
 }
 
-static Result<std::string> png_of(const picture::Picture& drawn) {
-  const auto pixels = picture::paint(drawn, picture::paintable_scale(drawn, 2));
-  return pixels ? picture::to_png(pixels.value()) : pixels.failure();
-}
+constexpr float exported_png_scale = 2;
 
 void Workspace::save_picture(bool png) {
   const picture::Picture drawn = draw_picture();
   const std::string stem = file_stem();
   if (!png) return save_bytes(stem + ".svg", picture::to_svg(drawn));
-  const Result<std::string> bytes = png_of(drawn);
+  const Result<std::string> bytes = picture::to_png(drawn, exported_png_scale);
   if (!bytes) return say_toast(bytes.error_phrase(), Tone::bad);
   save_bytes(stem + ".png", bytes.value());
 }
 
 Status Workspace::copy_picture() {
   if (!host.copy_picture) return save_picture(true), Done{};
-  const Result<std::string> bytes = png_of(draw_picture());
+  const Result<std::string> bytes = picture::to_png(draw_picture(), exported_png_scale);
   if (!bytes) return bytes.failure();
   host.copy_picture(bytes.value());
   host.after_copy([this] { say_toast(phrase("Copied the picture."), Tone::good); });

@@ -113,5 +113,7 @@ Result<Pixels> paint(const Picture& picture, float scale);
 float paintable_scale(const Picture& picture, float scale);
 // The file's bytes. Requires: width and height fit the pixels.
 Result<std::string> to_png(const Pixels& pixels);
+// Paints the picture at paintable_scale().
+Result<std::string> to_png(const Picture& picture, float scale);
 
 }  // namespace netsplit::picture

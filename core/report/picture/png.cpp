@@ -52,4 +52,10 @@ Result<std::string> to_png(const Pixels& pixels) {
   return out;
 }
 
+Result<std::string> to_png(const Picture& picture, float scale) {
+  const Result<Pixels> pixels = paint(picture, paintable_scale(picture, scale));
+  if (!pixels) return pixels.failure();
+  return to_png(pixels.value());
+}
+
 }  // namespace netsplit::picture
