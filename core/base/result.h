@@ -2,7 +2,7 @@
 // where, and what was expected. No exception crosses a module's edge.
 #pragma once
 
-#include <optional>
+#include <expected>
 #include <string>
 #include <utility>
 
@@ -19,27 +19,28 @@ struct Error {
   Phrase text;          // the same message, which the window translates
 };
 
+// Unlike a plain std::expected, it converts from an Error, and it asserts instead of throwing.
 template <class T>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : value_(std::move(value)) {}
-  Result(Error error) : error_(std::move(error)) {}
+  Result(T value) : outcome_(std::in_place, std::move(value)) {}
+  Result(Error error) : outcome_(std::unexpect, std::move(error)) {}
 
-  bool ok() const { return value_.has_value(); }
+  bool ok() const { return outcome_.has_value(); }
   explicit operator bool() const { return ok(); }
 
   // Requires: ok().
   const T& value() const& {
     NETSPLIT_ASSERT(ok());
-    return *value_;
+    return *outcome_;
   }
   T& value() & {
     NETSPLIT_ASSERT(ok());
-    return *value_;
+    return *outcome_;
   }
   T&& value() && {
     NETSPLIT_ASSERT(ok());
-    return std::move(*value_);
+    return *std::move(outcome_);
   }
 
   // Requires: !ok().
@@ -47,12 +48,11 @@ class [[nodiscard]] Result {
   const Phrase& error_phrase() const { return failure().text; }
   const Error& failure() const {
     NETSPLIT_ASSERT(!ok());
-    return *error_;
+    return outcome_.error();
   }
 
  private:
-  std::optional<T> value_;
-  std::optional<Error> error_;
+  std::expected<T, Error> outcome_;
 };
 
 // Work that yields nothing but may fail.
