@@ -1,7 +1,7 @@
 #include "core/script/interpreter/list_scans.h"
 
+#include <bit>
 #include <cstdint>
-#include <cstring>
 #include <list>
 #include <optional>
 #include <string_view>
@@ -94,9 +94,7 @@ JSValue ids_of_action(JSContext* context, JSValueConst, int, JSValueConst* given
 std::optional<std::uint64_t> hash_of_primitive(JSContext* context, JSValueConst value) {
   if (double number = 0; JS_IsNumber(value) != 0 && JS_ToFloat64(context, &number, value) == 0) {
     number += 0.0;  // turns -0 into 0
-    std::uint64_t bits = 0;
-    std::memcpy(&bits, &number, sizeof bits);
-    return mix64(bits);
+    return mix64(std::bit_cast<std::uint64_t>(number));
   }
   std::size_t size = 0;
   const char* text = JS_IsString(value) != 0 ? JS_ToCStringLen(context, &size, value) : nullptr;
