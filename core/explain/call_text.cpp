@@ -157,9 +157,11 @@ class CallWriter {
     const Event& event = run_.event_of(index);
     if (step.kind == Kind::lost && step.is_fault && !step.is_delayed)
       return phrase("{} is lost", {noun});
-    if (step.kind == Kind::lost)
-      return phrase("{} is lost, because {}",
-                    {noun, loss_reason(event.loss, name_of_node(event.peer))});
+    if (step.kind == Kind::lost) {
+      const Phrase reason = loss_reason(event.loss, name_of_node(event.peer));
+      return step.is_delayed ? phrase("{} is delayed, and later lost, because {}", {noun, reason})
+                             : phrase("{} is lost, because {}", {noun, reason});
+    }
     if (step.kind == Kind::in_flight) return phrase("{} is held up until the end", {noun});
     if (step.is_duplicate) return phrase("{} arrives a second time", {noun});
     if (step.is_altered) return phrase("{} is altered", {noun});

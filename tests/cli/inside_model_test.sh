@@ -69,5 +69,49 @@ watcher "{ at: '100ms', cut: ['p1', ['p2', 'p3']] }, { at: '200ms', delay: { fro
 expect 0 shrink watcher.js
 prints "still violated with 1 schedule entry"
 
+# The untimed check lets the lock expire at any step, but the model's pauses decide whether it can.
+lock_with_pause() {
+  cat >lock.js <<END
+import { Client, Cache, design } from "netsplit/parts";
+export class Worker {
+  inside = false;
+  async Enter(ctx) {
+    while (!await ctx.parts.redis.set("lock", ctx.uniqueId(), { ifAbsent: true, ttl: "2s" })) await ctx.sleep("500ms");
+    this.inside = true;
+    await ctx.sleep("200ms");
+    this.inside = false;
+  }
+}
+const call = (parts, n, ctx) => ctx.call("worker" + n, "Enter", {}, { timeout: "20s" });
+export const scenario = design({ user: [Client.with({ calls: 1, attempts: 1, call }), 2], worker: [Worker, 2], redis: Cache },
+  { faultModel: { pause: { nodes: [Worker], maxDuration: "$1", maxCount: 1 } } });
+export const always = { mutex: ({ parts }) => parts.worker.every((one) => one.inside) && "Both are inside." };
+END
+}
+lock_with_pause 700ms
+expect 3 check lock.js
+prints "mutex is undecided, because its counterexample needs an unusual delay"
+expect 1 check lock.js --ignore-model
+lock_with_pause 5s
+expect 1 check lock.js --out paused.json
+grep -q '"pause"' paused.json || fail "the counterexample pauses a worker"
+
+# The relay crashes because the response is late, so that crash is not the first cause of the loss.
+cat >relay.js <<END
+import { Database, design } from "netsplit/parts";
+export class Relay {
+  done = false;
+  async start(ctx) {
+    await ctx.parts.db.select("jobs", {});
+    this.done = true;
+  }
+}
+export const scenario = design({ relay: Relay, db: Database.with({ tables: { jobs: [] } }) },
+  { restartAfter: "never", faultModel: { reorder: { maxDuration: "550ms" } } });
+export const eventually = { done: ({ parts }) => !parts.relay.done && "The relay has not finished." };
+END
+expect 1 verify relay.js
+prints "the response is delayed, and later lost, because relay is down"
+
 [ "$failures" = 0 ] && echo "all as expected"
 exit "$((failures > 0))"

@@ -1,8 +1,10 @@
 #include "core/verify/drivers/check_search.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/run/clock.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/scenario/node_names.h"
@@ -116,6 +118,51 @@ std::optional<check::ModelBreach> breach_in_path(const CheckPlan& plan,
     return std::nullopt;
   return breach_in_counterexample({*plan.model, plan.scenario.setup}, property.way->setup,
                                   property.kind);
+}
+
+bool allows_any_delay(const check::FaultModel& model) {
+  return std::ranges::all_of(std::array{check::FaultKind::reorder, check::FaultKind::pause},
+                             [&](check::FaultKind kind) {
+                               return model.allows(kind) && !model.bounds(kind).max_duration_us;
+                             });
+}
+
+// Whether the untimed check's counterexample needs a delay that the fault model may forbid. A
+// scenario that expects the violation has asked for such a counterexample.
+bool needs_timed_confirmation(const CheckPlan& plan, const check::CheckedProperty& property) {
+  if (!plan.model || plan.options.timed || allows_any_delay(*plan.scenario.fault_model))
+    return false;
+  return property.standing == PropertyStatus::violated && property.way &&
+         !property.way->timing.empty() &&
+         !std::ranges::contains(plan.options.expected_violations, property.name) &&
+         !std::ranges::contains(plan.options.hold_in_time, property.name);
+}
+
+// The timed check applies the whole model. Returns nothing unless it violates the property too.
+std::optional<check::CheckedProperty> timed_violation_of(const CheckPlan& untimed,
+                                                         const std::string& property,
+                                                         const SearchControl& control) {
+  constexpr std::int64_t states_max = 200'000;
+  CheckRequest request;
+  request.timed = true;
+  request.states = states_max;
+  const Result<CheckPlan> plan = plan_check(untimed.scenario, request);
+  if (!plan) return std::nullopt;
+  const Result<check::CheckReport> report = run_check_plan(plan.value(), control);
+  if (!report) return std::nullopt;
+  const check::CheckedProperty* found = find_named(report.value().properties, property);
+  if (found == nullptr || found->standing != PropertyStatus::violated) return std::nullopt;
+  return *found;
+}
+
+void leave_undecided(check::CheckReport& report, check::CheckedProperty& property,
+                     const Phrase& reason) {
+  report.limits.push_back(
+      phrase("{} is undecided, because {}.", {supplied(property.name), reason}));
+  property.standing = PropertyStatus::open;
+  property.way.reset();
+  property.witness = {};
+  property.violated_in_own_run = false;
 }
 
 }  // namespace
@@ -232,20 +279,26 @@ Result<check::CheckReport> run_check_plan(const CheckPlan& plan, const SearchCon
                                           const check::ReportProgress& on_progress) {
   check::CheckOptions options = plan.options;
   options.on_found = [&](const check::CheckedProperty& found) {
-    if (plan.options.on_found && !breach_in_path(plan, found)) plan.options.on_found(found);
+    if (plan.options.on_found && !breach_in_path(plan, found) &&
+        !needs_timed_confirmation(plan, found))
+      plan.options.on_found(found);
   };
   Result<check::CheckReport> made =
       explore_setup(plan.scenario.setup, options, control, on_progress);
   if (!made) return made;
   for (check::CheckedProperty& property : made.value().properties) {
-    const std::optional<check::ModelBreach> breach = breach_in_path(plan, property);
-    if (!breach) continue;
-    made.value().limits.push_back(phrase("{} is undecided, because {}.",
-                                         {supplied(property.name), outside_model_phrase(*breach)}));
-    property.standing = PropertyStatus::open;
-    property.way.reset();
-    property.witness = {};
-    property.violated_in_own_run = false;
+    if (const std::optional<check::ModelBreach> breach = breach_in_path(plan, property)) {
+      leave_undecided(made.value(), property, outside_model_phrase(*breach));
+    } else if (!needs_timed_confirmation(plan, property)) {
+      continue;
+    } else if (auto timed = timed_violation_of(plan, property.name, control)) {
+      property = std::move(*timed);
+    } else {
+      leave_undecided(
+          made.value(), property,
+          phrase("its counterexample needs an unusual delay, and a short timed check "
+                 "found none inside the fault model; a full timed check can decide it"));
+    }
   }
   return made;
 }
