@@ -198,6 +198,7 @@ Explanation explain_run(const Session& run, const Trace& trace, const PropertySt
 
   Explanation explanation;
   if (violated != nullptr) explanation.property = violated->name;
+  explanation.misses_goal = violated != nullptr && violated->kind == PropertyKind::sometimes;
   if (graph && options.detail == ExplainedDetail::calls) {
     const bool is_liveness = violated != nullptr && violated->kind == PropertyKind::finally;
     std::set<std::string> needed;

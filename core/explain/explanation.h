@@ -104,8 +104,9 @@ struct SourceLine {
 struct Explanation {
   std::vector<std::string> nodes;  // those that the steps involve; clients first and stores last
   std::vector<ExplainedStep> steps;
-  std::string property;  // the violated one; empty if there is none
-  Phrase requirement;    // that property in plain words, if the caller has them
+  std::string property;      // the violated one; empty if there is none
+  bool misses_goal = false;  // that property is one of reachability
+  Phrase requirement;        // that property in plain words, if the caller has them
   Phrase why;
   Advice advice;
   Phrase headline;                   // what went wrong, or that nothing did

@@ -156,6 +156,13 @@ TEST_CASE("interview: a commit has the number of the step Commit") {
   CHECK(numbers == std::vector<std::size_t>{4, 4});
 }
 
+TEST_CASE("interview: the question about a goal that is never reached blames no event") {
+  const Answer never_reads_cache{1, {{"write", {"update"}}, {"read", {"load", "fill:expiring"}}}};
+  CHECK(challenge::grade(experiment("cache-fill"), never_reads_cache)
+            .reason.english()
+            .starts_with("How do your steps meet"));
+}
+
 TEST_CASE("interview: the question finds the commit of a transaction that has a catch") {
   Scenario problem = experiment("flash-sale");
   Challenge changed = *problem.challenge;

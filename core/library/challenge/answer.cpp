@@ -450,6 +450,9 @@ std::vector<std::string> talking_points(const InterviewRound& round,
 }
 
 Phrase follow_up_question(const Explanation& run) {
+  const Phrase general = phrase("How do your steps meet the requirement “{}”?", {run.requirement});
+  // The run has no fault, so none of its events is the cause.
+  if (run.misses_goal && !run.requirement.empty()) return general;
   std::vector<Phrase> events = run.brief_faults;
   const auto expiry = std::find_if(run.steps.begin(), run.steps.end(),
                                    [](const ExplainedStep& step) { return !step.expired.empty(); });
@@ -457,7 +460,7 @@ Phrase follow_up_question(const Explanation& run) {
   if (!events.empty()) return phrase("What if {}?", {joined_with_and(events)});
   if (Phrase question = concurrency_question(run); !question.empty()) return question;
   if (run.requirement.empty()) return run.headline;  // the script has thrown an error
-  return phrase("How do your steps meet the requirement “{}”?", {run.requirement});
+  return general;
 }
 
 Status validate_interview(const Scenario& reference) {
