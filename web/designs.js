@@ -18,7 +18,7 @@
   const key_of = (id) => id === id_in_visit ? visit_key : `${visit_key} ${id}`;
   /** @param {string} key */
   const is_own_key = (key) => `${key} `.startsWith(`${visit_key} `);
-  const new_id = () => `${Date.now()}-${Math.random().toString(36).slice(2, 8)}`;
+  const new_id = (created_ms = Date.now()) => `${created_ms}-${Math.random().toString(36).slice(2, 8)}`;
 
   /** @param {string} key */
   function read(key) {
@@ -107,11 +107,14 @@
   /** @param {string} source */
   const name_of = (source) => [...title_of(source)].slice(0, 80).join('') || netsplit.words('Untitled design');
 
+  /** @param {SavedDesign} design */
+  const created = ({ id }) => parseInt(id, 10) || 0;
+  /** @type {(one: SavedDesign, other: SavedDesign) => number} */
+  const by_creation = (one, other) => created(one) - created(other) || String(one.id).localeCompare(other.id);
+
   /** @returns {Map<string, string>} The listed designs' names by id. Of equal titles, the later designs get a number. */
   function unique_names() {
-    const created = (/** @type {SavedDesign} */ { id }) => parseInt(id, 10) || 0;
-    const listed = all().filter(({ is_attempt }) => !is_attempt)
-      .sort((one, other) => created(one) - created(other) || one.id.localeCompare(other.id));
+    const listed = all().filter(({ is_attempt }) => !is_attempt).sort(by_creation);
     const titles = new Set(listed.map(({ text }) => name_of(text)));
     const names = new Map();
     const taken = new Set();
@@ -174,11 +177,12 @@
   netsplit.restore_designs = function (list) {
     const known_texts = new Set(all().map(({ text }) => text));
     let count = 0;
-    for (const { id, text, running, is_attempt, is_shared, at_ms } of JSON.parse(list)) {
+    // The added designs count as created last, so that no existing design loses its name to one of them.
+    let created_ms = Math.max(Date.now(), ...all().map(created));
+    for (const { text, running, is_attempt, is_shared, at_ms } of JSON.parse(list).sort(by_creation)) {
       if (known_texts.has(text)) continue;
       known_texts.add(text);
-      const is_free = /^\d+-\w+$/.test(id) && !find(id);
-      store_design(is_free ? id : new_id(), { text, running, is_attempt, is_shared, at_ms });
+      store_design(new_id(++created_ms), { text, running, is_attempt, is_shared, at_ms });
       if (!is_attempt) count++;
     }
     return count;

@@ -309,6 +309,17 @@ TEST_CASE("attempts: editing two links and starting over twice leave the own ans
   CHECK_FALSE(tab.is_shared());
 }
 
+TEST_CASE("attempts: the code of a shared answer is shared too") {
+  Browser browser;
+  Tab tab(browser.storage);
+  tab.open("#ride-dispatch");
+  tab.act({"add=request.assign", "code"});
+  CHECK_FALSE(tab.workspace().has_code_from_link());
+  tab.open(link_to_answer("ride-dispatch", {"read:taken", "assign:free"}));
+  tab.act({"code"});
+  CHECK(tab.workspace().has_code_from_link());
+}
+
 TEST_CASE("attempts: a shared answer that was emptied does not make the problem itself shared") {
   Browser browser;
   Tab tab(browser.storage);
@@ -438,7 +449,7 @@ TEST_CASE("work file: restoring keeps both versions of an attempt, and adds noth
   REQUIRE(home.restore(file));
   const std::string once = browser.storage;
   REQUIRE(home.restore(file));
-  CHECK(home.workspace().toast.text().contains("0 attempts"));
+  CHECK(home.workspace().toast.text().starts_with("The file has no attempts"));
   CHECK(browser.storage == once);
   CHECK(home.all_attempts("#ride-dispatch") == both);
 }

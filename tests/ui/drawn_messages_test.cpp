@@ -181,6 +181,35 @@ TEST_CASE("drawing: a published example of vector clocks survives a share link a
   check_vectors(tab.window());
 }
 
+TEST_CASE("drawing: the board reopens the user's drawing, also after edits of a friend's") {
+  std::string friends_link;
+  {
+    BrowserTab friends(1366, 768, "#play-diagram");
+    add_event(friends.window(), "carl", 9);
+    friends_link = friends.share();
+  }
+  BrowserTab tab(1366, 768, "#play-diagram");
+  add_event(tab.window(), "ben", 9);
+  const std::string own_stamps = stamps_of(tab.window(), "ben");
+  tab.address();
+  tab.load(friends_link);
+  tab.rest();
+  add_event(tab.window(), "anna", 10);
+  CHECK(stamps_of(tab.window(), "ben") != own_stamps);
+  tab.address();
+  tab.load("#play-diagram");
+  tab.rest();
+  CHECK(stamps_of(tab.window(), "ben") == own_stamps);
+
+  add_event(tab.window(), "ben", 11);
+  const std::string continued_stamps = stamps_of(tab.window(), "ben");
+  CHECK(continued_stamps != own_stamps);
+  tab.address();
+  tab.load("#play-diagram");
+  tab.rest();
+  CHECK(stamps_of(tab.window(), "ben") == continued_stamps);
+}
+
 TEST_CASE("drawing: moving and deleting change the timestamps, and each step can be undone") {
   Harness window(1366, 768);
   playground_play::open(window, "play-diagram");

@@ -163,6 +163,22 @@ TEST_CASE("playground screen: a goal that was met is remembered at the next visi
   CHECK(met_count(window) == 1);
 }
 
+TEST_CASE("playground screen: a run from a link earns its receiver no goal") {
+  std::string link;
+  {
+    Harness sender(1366, 768);
+    open(sender, "play-fencing");
+    press(sender, "suggestion.0");
+    REQUIRE(has_status_within(sender, 14, "violated"));
+    link = sender.app->workspace().address();
+  }
+  Harness window(1366, 768);
+  REQUIRE(window.app->open_address(link).ok());
+  REQUIRE(has_status_within(window, 1, "violated"));
+  window.frames(10);
+  CHECK(window.app->workspace().saved.done.empty());
+}
+
 TEST_CASE(
     "playground screen: a move in the past says what it leaves behind, and one Undo restores "
     "that") {

@@ -57,6 +57,13 @@ lab.test('a design from a link is shared until it is adopted, and one file moves
   await editor_shows(at, unfinished);
   await at.page.evaluate(() => netsplit.open_design(netsplit.designs_text().split('\t')[0]));
   await editor_shows(at, design);
+
+  const [listed] = (await listed_designs(at)).split('\n');
+  const older = [{ id: '1-a', text: friends, running: friends, at_ms: 1 }];
+  await at.page.evaluate((list) => netsplit.restore_designs(list), JSON.stringify(older));
+  const lines = (await listed_designs(at)).split('\n');
+  assert.equal(lines.length, 2);
+  assert.equal(lines[0], listed, 'a restored design with the same title does not take the name');
 }, { closed: true, expected: /favicon|404/ });
 
 lab.test('a newer session is set aside, and an unfinished text of 0.7.0 moves into its attempt', async (at) => {

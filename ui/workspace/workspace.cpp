@@ -140,6 +140,7 @@ Status Workspace::open_listed(std::string_view address, bool as_lesson) {
     if (toast.message.empty()) say_toast(phrase("Restored your last attempt."));
     return Done{};
   }
+  if (continue_drawing(*found)) return Done{};
   if (as_lesson && !found->lesson.empty())
     return start(*found, to::Lesson{page_in_address(address)});
   // The other experiment's lesson ends with the fix that this one's steps once showed.
@@ -156,8 +157,10 @@ Status Workspace::open_listed(std::string_view address, bool as_lesson) {
   }
   const bool is_played = found->playground && (as_lesson || !found->playground->exercise);
   const Status started = is_played ? start(*found, to::Playground{}) : start(*found);
-  if (started) begin_playground(*this);
-  return started;
+  if (!started) return started;
+  begin_playground(*this);
+  note_opened_drawing(std::nullopt);
+  return Done{};
 }
 
 Status Workspace::open_file(std::string_view text, std::string_view name) {

@@ -104,6 +104,8 @@ struct Workspace : RunDocument {
   void merge_progress_of_other_tabs();
   // The open document came from a link, and has a script that is not the library's.
   bool has_code_from_link() const;
+  // The open run came from a link, and the user has not changed it.
+  bool is_as_linked() const;
   // Tells the host the address at once, because the user is about to leave it.
   void flush_address();
   void tell_link();  // to the host, if it is due to learn of a change
@@ -167,6 +169,10 @@ struct Workspace : RunDocument {
 
   void note_linked_run(const Scenario& linked);
   bool shows_unchanged_link() const;
+  // Opens the user's drawing in place of this drawing board's example, if there is one.
+  bool continue_drawing(const Scenario& board);
+  void note_opened_drawing(const std::optional<Scenario>& linked);
+  void save_drawing();
   // Null unless the open document can still show what this address showed when it was left.
   const LeftRun* find_left_run(std::string_view address) const;
   void return_to(LeftRun left, std::size_t lesson_page);
@@ -195,7 +201,14 @@ struct Workspace : RunDocument {
     std::optional<std::string> work;  // none if the text cannot be read
   };
 
+  // The user's drawing as this window has last opened or saved it.
+  struct OwnDrawing {
+    std::uint64_t document = 0;
+    Setup setup;
+  };
+
   StoredSession stored_;
+  std::optional<OwnDrawing> own_drawing_;
   std::optional<LinkedRun> linked_run_;
   std::string plain_address_;  // `last_link` without the run's hash
   bool was_busy_ = false;

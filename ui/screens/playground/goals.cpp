@@ -54,7 +54,7 @@ bool GoalProgress::check(Workspace& workspace, const RunMoment& moment, const Li
                workspace.compared_events.second};
     const std::string key = goal_key(workspace.scenario, i);
     if (workspace.is_figure || &original_playground(workspace) == &workspace.scenario ||
-        workspace.saved.has_read(key))
+        workspace.saved.has_read(key) || workspace.is_as_linked())
       continue;
     workspace.saved.done.push_back(key);
     workspace.keep();
