@@ -137,6 +137,30 @@ bool is_constant_column(TableRows students, std::size_t column) {
   return values.size() == 1 && count >= equal_cells_min;
 }
 
+// The number of students that these columns tell apart.
+std::size_t distinct_row_count(TableRows students, const std::vector<std::size_t>& columns) {
+  std::set<std::vector<std::string>> distinct;
+  for (const SpreadsheetRow& row : students) {
+    if (filled_cell_count(row) == 0) continue;
+    std::vector<std::string> cells;
+    cells.reserve(columns.size());
+    for (const std::size_t column : columns) cells.push_back(cell_at(row, column));
+    distinct.insert(std::move(cells));
+  }
+  return distinct.size();
+}
+
+// A heading such as "Team name" can mislead, so it does not count if it leaves students alike whom
+// a column of text further to the left tells apart.
+bool names_groups(TableRows students, const std::vector<std::size_t>& named,
+                  const std::vector<CellKind>& kinds) {
+  const std::size_t named_count = distinct_row_count(students, named);
+  for (std::size_t i = 0; i < named.front(); ++i) {
+    if (kinds[i] == CellKind::text && distinct_row_count(students, {i}) > named_count) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 std::string cell_at(const SpreadsheetRow& row, std::size_t column) {
@@ -208,6 +232,7 @@ NameColumns name_columns(TableRows students, const SpreadsheetRow& headings) {
   NameColumns columns;
   columns.named = columns_headed("name", headings, kinds);
   if (columns.named.empty()) columns.named = columns_headed("student", headings, kinds);
+  if (!columns.named.empty() && names_groups(students, columns.named, kinds)) columns.named.clear();
   for (std::size_t i = 0; i < kinds.size(); ++i) {
     if (kinds[i] != CellKind::measure && !is_constant_column(students, i))
       columns.varying.push_back(i);

@@ -34,6 +34,7 @@ table 'Ann,yes|Bob,yes' 'ID,Start time,Email,Name,Your name,Topics,Answer' \
 table 'Ruiz Ana,yes|Gil Eva,yes|Paz Leo,no' 'Apellidos,Nombre,Estado,Comenzado el,"Calificación/10,00",Respuesta 1' \
   "Ruiz,Ana,Finalizado,8 de enero de 2027 10:00,\"10,00\",\"$link [1]" '' 'Links:' "[1] $link\"" \
   "Gil,Eva,Finalizado,8 de enero de 2027 10:01,\"10,00\",$link" 'Paz,Leo,Finalizado,8 de enero de 2027 10:02,"0,00",-'
+table 'Ana Red,yes|Eva Red,yes|Leo Blue,no' 'Nombre,Team name,Enlace' "Ana,Red,$link" "Eva,Red,$link" 'Leo,Blue,'
 
 # Titles, and headings that no column of numbers gives away.
 table 'Иван,yes' 'Имя,Ссылка' "Иван,$link"
