@@ -12,9 +12,12 @@ option(NETSPLIT_PORTABLE "Link zlib, GLFW and the C++ runtime into the programs"
 option(NETSPLIT_SYSTEM_DIALOGS "Give the desktop app the system's file dialogs, which needs the sources of SDL" OFF)
 set(NETSPLIT_SANITIZE "" CACHE STRING "Sanitizers for everything, e.g. address,undefined")
 
-# The cross compilers for Windows and arm64 are Debian's, which are older.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
-  message(FATAL_ERROR "GCC 16 or newer is needed, and ${CMAKE_CXX_COMPILER} is version ${CMAKE_CXX_COMPILER_VERSION}. "
+set(oldest_gcc 16)
+if(CMAKE_CROSSCOMPILING)  # conda-forge has no newer compilers for Windows and arm64
+  set(oldest_gcc 15)
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS oldest_gcc)
+  message(FATAL_ERROR "GCC ${oldest_gcc} or newer is needed, and ${CMAKE_CXX_COMPILER} is version ${CMAKE_CXX_COMPILER_VERSION}. "
     "Put a newer one first on PATH, or name it in CC and CXX, and delete ${CMAKE_BINARY_DIR}.")
 endif()
 set(CMAKE_C_STANDARD 23)
@@ -117,8 +120,8 @@ if(NETSPLIT_SANITIZE)  # tests run millions of their steps
   endforeach()
 endif()
 if(EMSCRIPTEN)  # every visitor downloads the protocols, and optimising them for speed doubles the build time
-  target_compile_options(netsplit_protocols PRIVATE ${NETSPLIT_SMALL})
-  target_compile_options(netsplit_history PRIVATE ${NETSPLIT_SMALL})
+  target_compile_options(netsplit_protocols PRIVATE -Oz)
+  target_compile_options(netsplit_history PRIVATE -Oz)
 endif()
 if(NETSPLIT_FUZZ)  # the decoders are fuzzed; protocols are not
   foreach(part engine search history formats verdicts)
@@ -129,7 +132,6 @@ endif()
 # --- The operating system. The page does not link it. -------------------------------------------------------------
 if(WIN32)
   add_library(netsplit_platform STATIC core/base/platform/files.cpp core/base/platform/watched_files.cpp core/base/platform/windows.cpp)
-  target_link_options(netsplit_platform INTERFACE -Wl,--wrap=_ZNKSt7codecvtIwciE5do_inERiPKcS3_RS3_PwS5_RS5_)  # see windows.cpp
   enable_language(RC)
   set(windows_resources ${NETSPLIT_GENERATED}/netsplit.rc)
   configure_file(packaging/windows/netsplit.rc.in ${windows_resources} @ONLY)
@@ -158,8 +160,7 @@ function(netsplit_script_library name folder)
   add_library(${name} STATIC ${sources})
   target_link_libraries(${name} PUBLIC ${ARGN})
   if(EMSCRIPTEN)
-    # With bulk memory LLVM 14 keeps thread_local variables as such, and cannot link them without threads.
-    target_compile_options(${name} PRIVATE ${NETSPLIT_SMALL} -mno-bulk-memory)
+    target_compile_options(${name} PRIVATE -Oz)
   endif()
 endfunction()
 netsplit_script_library(netsplit_script_base core/script ${window_core})

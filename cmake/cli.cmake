@@ -25,11 +25,11 @@ set(cli_libraries netsplit_test_command netsplit_drawing netsplit_script netspli
 
 if(EMSCRIPTEN)
   target_link_libraries(netsplit PRIVATE netsplit_no_typesetter ${cli_libraries})
-  target_compile_options(netsplit PRIVATE -fexceptions)  # CLI11 needs exceptions and RTTI
+  target_compile_options(netsplit PRIVATE -fwasm-exceptions)  # CLI11 needs exceptions and RTTI
   set_target_properties(netsplit PROPERTIES NETSPLIT_RTTI ON)
   # packaging/npm/node_host.mjs starts this module.
-  target_link_options(netsplit PRIVATE -fexceptions -O1 -sENVIRONMENT=node -sNODERAWFS=1 -sEXIT_RUNTIME=1 -sASSERTIONS=0
-    -sMODULARIZE=1 -sEXPORTED_RUNTIME_METHODS=FS,ENV -sALLOW_MEMORY_GROWTH=1 ${NETSPLIT_STACK_OPTION})
+  target_link_options(netsplit PRIVATE -fwasm-exceptions -O1 -sENVIRONMENT=node -sNODERAWFS=1 -sEXIT_RUNTIME=1 -sASSERTIONS=0
+    -sMODULARIZE=1 -sEXPORTED_RUNTIME_METHODS=FS,ENV -sALLOW_MEMORY_GROWTH=1)
   set_target_properties(netsplit PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/cli)
   return()
 endif()

@@ -20,15 +20,15 @@ if(EMSCRIPTEN)  # -O3 makes the download larger and the build longer
   set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 endif()
 
-# As small as can be. Emscripten 3.1.6 forbids all inlining with -Oz, even of std::move, which makes C++ larger and slower.
-set(NETSPLIT_SMALL -Oz -finline-functions -fno-exceptions
-  -mbulk-memory -mnontrapping-fptoint -msign-ext)  # what every browser with WebGL2 has
+if(EMSCRIPTEN)
+  add_link_options(-sSTACK_SIZE=4MB -Wno-version-check)  # the warning is about the Binaryen of toolchains.sh
+endif()
 
 # What runs once for a file, a button or a frame, and not for each step of a run: small where it is downloaded, compiled
 # quickly where it is only tested.
 function(netsplit_runs_seldom target)
   if(EMSCRIPTEN)
-    target_compile_options(${target} PRIVATE ${NETSPLIT_SMALL})
+    target_compile_options(${target} PRIVATE -Oz)
   elseif(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT NETSPLIT_SANITIZE)
     target_compile_options(${target} PRIVATE -Og)
   endif()
@@ -80,9 +80,9 @@ if(NETSPLIT_SANITIZE)
   add_link_options(-fsanitize=${NETSPLIT_SANITIZE})
 endif()
 
-# CI keeps the code free of warnings from GCC 16, Clang 22 and Debian's Emscripten, which has Clang 14.
+# CI keeps the code free of warnings from GCC 16, Clang 22 and Emscripten 4.0.9, which has Clang 21.
 # Another compiler's warnings must not stop a user's build.
-if(NETSPLIT_WERROR STREQUAL "AUTO" AND NOT "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 16|Clang 22|Clang 14)\\.")
+if(NETSPLIT_WERROR STREQUAL "AUTO" AND NOT "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 16|Clang 22|Clang 21)\\.")
   set(NETSPLIT_WERROR OFF)
 endif()
 

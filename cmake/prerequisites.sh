@@ -2,6 +2,8 @@
 # What ./dev needs on the machine. `need GROUP…` installs what is missing with apt-get or Homebrew; on other systems it
 # lists what is missing and exits. Written for Bash 3.2, the version that macOS ships.
 
+. cmake/toolchains.sh
+
 # Columns: group, how to detect it, Debian package, Homebrew formula, description. "-" means not needed on that system.
 prerequisites() {
   cat <<'END'
@@ -22,7 +24,7 @@ native   command:c++                 g++                  -                    G
 native   header:zlib.h               zlib1g-dev           -                    zlib
 native   header:GLFW/glfw3.h         libglfw3-dev         glfw                 GLFW 3.3 or newer
 native   header:GL/gl.h              libgl-dev            -                    OpenGL
-web      command:emcc                emscripten           emscripten           Emscripten 3.1.6 or newer
+web      command:python3             python3              python               Python, for Emscripten
 web      command:node                nodejs               node                 Node.js 26 or newer
 web      command:npm                 npm                  node                 npm
 browser  browser                     chromium             google-chrome        Chromium or Chrome
@@ -58,8 +60,7 @@ pictures command:mogrify             imagemagick          imagemagick          I
 format   command:clang-format        clang-format         clang-format         clang-format
 package  package                     dpkg-dev             -                    dpkg-shlibdeps
 package  command:file                file                 -                    file
-cross    package                     g++-mingw-w64-x86-64-posix -              MinGW-w64
-cross    package                     g++-aarch64-linux-gnu -                   GCC for arm64
+cross    package                     mingw-w64-common     -                    the licences of MinGW-w64
 emulate  command:wine                wine                 -                    Wine
 emulate  package                     wine64               -                    Wine for 64-bit programs
 emulate  command:qemu-aarch64        qemu-user            -                    QEMU
@@ -188,5 +189,8 @@ need() {
     if [[ $manager == apt ]]; then install_with_apt "${packages[@]}"; else brew install "${packages[@]}"; fi
   fi
   if [[ " $* " == *" build "* ]]; then require_version CMake 4.4 "$(cmake --version)"; fi
-  if [[ " $* " == *" web "* ]]; then require_version Node.js 26.0 "$(node --version)"; fi
+  if [[ " $* " == *" web "* ]]; then
+    require_version Node.js 26.0 "$(node --version)"
+    need_emscripten
+  fi
 }

@@ -63,7 +63,7 @@ endfunction()
 function(netsplit_runs_in_node target)
   if(EMSCRIPTEN)
     target_link_options(${target} PRIVATE
-      -sNODERAWFS=1 -sALLOW_MEMORY_GROWTH=1 ${NETSPLIT_STACK_OPTION} -sEXIT_RUNTIME=1 -sENVIRONMENT=node)
+      -sNODERAWFS=1 -sALLOW_MEMORY_GROWTH=1 -sEXIT_RUNTIME=1 -sENVIRONMENT=node)
   endif()
 endfunction()
 

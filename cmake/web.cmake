@@ -8,7 +8,7 @@ if(site_url AND NOT site_url MATCHES "^https?://[^\"<> ?#]+$")
   message(FATAL_ERROR "NETSPLIT_SITE_URL is ${NETSPLIT_SITE_URL}; expected a URL such as https://example.org/netsplit/")
 endif()
 set(page_link_options
-  -sFILESYSTEM=0 -sALLOW_MEMORY_GROWTH=1 ${NETSPLIT_STACK_OPTION}
+  -sFILESYSTEM=0 -sALLOW_MEMORY_GROWTH=1
   -sEXPORTED_RUNTIME_METHODS=ccall
   -sDYNAMIC_EXECUTION=0  # the page's security policy allows no eval
   $<IF:$<CONFIG:Debug>,-sASSERTIONS=2;-sSTACK_OVERFLOW_CHECK=2,-sASSERTIONS=0>)
@@ -37,7 +37,7 @@ set_target_properties(netsplit-web PROPERTIES
 target_include_directories(netsplit-web SYSTEM PRIVATE ${imgui_SOURCE}/backends)
 set(remote_scripts netsplit_script_engine netsplit_script_wire)
 target_link_libraries(netsplit-web PRIVATE netsplit_ui ${remote_scripts})
-target_compile_options(netsplit-web PRIVATE ${NETSPLIT_SMALL})
+target_compile_options(netsplit-web PRIVATE -Oz)
 target_link_options(netsplit-web PRIVATE ${page_link_options} -sENVIRONMENT=web
   -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2)
 netsplit_wasm_opt(netsplit-web -Os ${compressible})
@@ -56,7 +56,7 @@ add_executable(netsplit-interpreter web/interpreter/interpreter_main.cpp)
 set_target_properties(netsplit-interpreter PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${NETSPLIT_SITE} SUFFIX .wasm CXX_EXTENSIONS ON)
 target_link_libraries(netsplit-interpreter PRIVATE netsplit_script_wire netsplit_script_interpreter)
 target_link_options(netsplit-interpreter PRIVATE --no-entry -sSTANDALONE_WASM=1 -sERROR_ON_UNDEFINED_SYMBOLS=0
-  -sWARN_ON_UNDEFINED_SYMBOLS=0 -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=512MB ${NETSPLIT_STACK_OPTION})
+  -sWARN_ON_UNDEFINED_SYMBOLS=0 -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=512MB)
 netsplit_wasm_opt(netsplit-interpreter -Os ${compressible})
 
 # The editor of scripts, loaded when it is opened: CodeMirror from npm and our part, in one file.
@@ -107,7 +107,7 @@ add_executable(netsplit-learn-pages web/tool/learn_main.cpp)
 target_link_libraries(netsplit-learn-pages PRIVATE netsplit_learn netsplit_script)
 target_compile_options(netsplit-learn-pages PRIVATE -O0)
 target_link_options(netsplit-learn-pages PRIVATE -O1 -sENVIRONMENT=node -sNODERAWFS=1 -sEXIT_RUNTIME=1 -sASSERTIONS=0
-  -sALLOW_MEMORY_GROWTH=1 ${NETSPLIT_STACK_OPTION})
+  -sALLOW_MEMORY_GROWTH=1)
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/learn/index.html
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${NETSPLIT_SITE}/learn ${NETSPLIT_SITE}/stills
   COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:netsplit-learn-pages> ${NETSPLIT_SITE} ${site_url}

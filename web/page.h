@@ -3,8 +3,8 @@
 // accessibility.js define.
 //
 // No GLFW here. Emscripten's emulation listens to the whole document and keeps Tab from ever
-// leaving the canvas, loses the mouse outside it, rounds the wheel, goes to full screen when the
-// canvas is as large as the screen (every phone), and before 3.1.51 knows no pixel ratio.
+// leaving the canvas, loses the mouse outside it, rounds the wheel, and goes to full screen when
+// the canvas is as large as the screen (every phone).
 #pragma once
 
 #include <string>

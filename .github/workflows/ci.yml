@@ -20,7 +20,7 @@ jobs:
       - uses: ./.github/actions/caches
       - run: ./dev test
 
-  # Nothing has run on a Mac yet, and Homebrew has the newest Emscripten, so this job may fail without blocking.
+  # Nothing has run on a Mac yet, so this job may fail without blocking.
   macos:
     runs-on: macos-latest
     continue-on-error: true
@@ -30,23 +30,17 @@ jobs:
       - uses: ./.github/actions/caches
       - run: ./dev test
 
-  # The page by emsdk's newest Emscripten. What breaks shows here; publishing does not wait for it.
-  newest-emscripten:
+  # Without micromamba, ./dev installs Emscripten with emsdk. Publishing does not wait for this job.
+  emsdk:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/toolchain
-      - run: >-
-          sudo apt-get -qq update && sudo apt-get -qq -y install --no-install-recommends
-          ninja-build nlohmann-json3-dev doctest-dev libcli11-dev fonts-inter fonts-jetbrains-mono fonttools
-      - run: |
-          git clone --depth 1 https://github.com/emscripten-core/emsdk.git "$RUNNER_TEMP/emsdk"
-          "$RUNNER_TEMP/emsdk/emsdk" install latest
-          "$RUNNER_TEMP/emsdk/emsdk" activate latest
-      - run: |
-          source "$RUNNER_TEMP/emsdk/emsdk_env.sh"
-          cmake --workflow --preset web
+      - uses: ./.github/actions/caches
+      - run: rm "$(command -v micromamba)"
+      - run: ./dev test 'web/(starts|works)_test'
+      - run: test -d .cache/toolchains/emsdk
 
   publish:
     needs: test

@@ -282,6 +282,16 @@ TEST_CASE("sources: of the window only the desktop's own files use threads") {
       });
 }
 
+TEST_CASE("sources: the page links neither std::format nor std::print, which are large") {
+  for (const char* folder : {"core/", "ui/", "web/"}) {
+    for_each_include(folder,
+                     [](const Source& source, std::size_t line, const std::string& name, bool) {
+                       if (name == "format" || name == "print")
+                         CHECK_MESSAGE(source.path.starts_with("ui/desktop/"), where(source, line));
+                     });
+  }
+}
+
 // A recorded screen, such as a saved picture, lacks every shape that bypasses Surface.
 TEST_CASE("sources: only Surface and the preview of a picture draw on an ImDrawList") {
   const std::regex drawing(

@@ -11,7 +11,7 @@ stand_in() {
 records() { stand_in "$1" "echo \"$1 \$*\" >>'$work/calls'; ${2-}"; }
 called() { grep -qE -e "$1" "$work/calls" || fail "expected a call like: $1"; }
 
-# machine SYSTEM USER_ID: it has the build tools, but neither Emscripten nor CLI11 nor Xvfb.
+# machine SYSTEM USER_ID: it has the build tools, but neither Python nor CLI11 nor Xvfb.
 machine() {
   local name
   rm -rf "$bin"
@@ -42,6 +42,7 @@ needs() {
     log() { echo "$work/log"; }
     has_header() { [ "$1" != CLI/CLI.hpp ]; }
     has_font() { :; }
+    need_emscripten() { :; }  # see emscripten_test.sh
     has_service() { [ -e "$bin/$1.service" ]; }
     need "${@:2}"
   ) >"$work/out" 2>&1
@@ -51,15 +52,15 @@ needs() {
 
 machine Linux 1000 && with_apt && records sudo '"$@"'
 needs 0 build web
-called '^sudo .*apt-get .*install --no-install-recommends libcli11-dev emscripten$'
+called '^sudo .*apt-get .*install --no-install-recommends libcli11-dev python3$'
 
 machine Linux 0 && with_apt
 needs 0 build web
-called '^apt-get .*install --no-install-recommends libcli11-dev emscripten$'
+called '^apt-get .*install --no-install-recommends libcli11-dev python3$'
 
 machine Linux 1000 && with_apt
 needs 1 build web
-prints 'As root, run: apt-get install libcli11-dev emscripten'
+prints 'As root, run: apt-get install libcli11-dev python3'
 
 # The installation adds the services of Redis and etcd; the service of PostgreSQL was there before.
 machine Linux 0 && with_apt && records service && records update-rc.d && : >"$bin/postgresql.service"
@@ -93,12 +94,12 @@ prints 'CMake 4.4 or newer is needed, and this system has 3.25'
 
 machine Darwin 501 && records brew
 needs 0 build web tests
-called '^brew install cli11 emscripten parallel$'
+called '^brew install cli11 python parallel$'
 
 machine Linux 1000
 needs 1 build web
 prints 'CLI11 (Debian: libcli11-dev)'
-prints 'Emscripten 3.1.6 or newer'
+prints 'Python, for Emscripten'
 [ "$(wc -l <"$work/out")" = 3 ] || fail "only what is missing is named"
 
 exit "$((failures > 0))"

@@ -1,23 +1,9 @@
 # ./dev test --matrix: other toolchains, other browsers, and the repetitions that .ci/run leaves out.
 # ./dev sources this file. Each function matrix_NAME is one entry, and docs/building.md describes them.
 
-matrix_entries=(emscripten clang macos fetch sources wasm sweeps fixes proofs servers browsers screens sanitizers packages)
+matrix_entries=(run clang macos fetch sources wasm sweeps fixes proofs servers browsers screens sanitizers packages)
 long_sweeps='^((protocols/.*|script/challenge_library_test)\.slow|core/commuting_steps_test|scenarios/remedies_test'
 long_sweeps+='|script/(library_sweep|small_setups)_test|ui/lessons_played_test)$'
-toolchains=$PWD/.cache/toolchains
-
-# use_toolchain NAME PACKAGE…: installs these packages from conda-forge, and puts their programs first on PATH.
-use_toolchain() {
-  local prefix=$toolchains/$1 packages="${*:2}"
-  if [[ $(cat "$prefix/packages.txt" 2>/dev/null) != "$packages" ]]; then
-    [[ $(uname -sm) == 'Linux x86_64' ]] || die "this entry of the matrix needs Linux on x86-64."
-    has_command micromamba || die "this entry of the matrix needs micromamba, to install $packages from conda-forge."
-    say "Installing $packages"
-    micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "${@:2}"
-    echo "$packages" >"$prefix/packages.txt"
-  fi
-  PATH=$prefix/bin:$PATH
-}
 
 # enter_clone NAME: changes to a separate clone, whose last commit holds the working tree with its uncommitted changes.
 # The clone is reused, so that a second run rebuilds only what has changed.
@@ -50,12 +36,9 @@ check_dev_run() {
   return "$status"
 }
 
-matrix_emscripten() {
-  unset EMSDK  # the build prefers an activated emsdk to the Emscripten on PATH
-  use_toolchain emscripten emscripten=4 nodejs=26
-  enter_clone emscripten
+matrix_run() {
+  enter_clone run
   DISPLAY='' WAYLAND_DISPLAY='' check_dev_run
-  test_quick_wasm
 }
 
 matrix_clang() {

@@ -21,8 +21,8 @@ const pages = new Map([learn, ...folders].map((folder) => join(folder, 'index.ht
 test('a machine that keeps stalling writes the same pages', (context) => {
   const copy = mkdtempSync(join(tmpdir(), 'netsplit-learn-'));
   context.after(() => rmSync(copy, { recursive: true }));
-  const preloads = ['cmake/hide_fetch.cjs', 'tests/web/stalling_clock.cjs'].flatMap((file) => ['--require', join(source, file)]);
-  execFileSync(process.execPath, [...preloads, join(site, '../netsplit-learn-pages.js'), copy]);
+  const stalling_clock = join(source, 'tests/web/stalling_clock.cjs');
+  execFileSync(process.execPath, ['--require', stalling_clock, join(site, '../netsplit-learn-pages.js'), copy]);
   const changed = [...pages.keys()].filter((file) => readFileSync(join(copy, relative(site, file)), 'utf8') !== pages.get(file));
   assert.deepEqual(changed, []);
 });

@@ -5,8 +5,6 @@ const process = require('node:process');
 let readings = 0;
 const seconds = () => Math.floor(++readings / 3);
 
-// Emscripten reads one of these two, depending on its version.
-process.hrtime = () => [seconds(), 0];
 performance.now = () => seconds() * 1000;
 
 process.on('exit', () => {

@@ -17,7 +17,6 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
-#include <locale>
 
 // Windows shells leave a pattern such as *.json to the program. This makes the C runtime expand it.
 extern "C" {
@@ -29,18 +28,6 @@ int _dowildcard = -1;
 extern "C" int __mingw_cxa_thread_atexit(void (*destructor)(void*), void* object, void* module);
 extern "C" int __cxa_thread_atexit(void (*destructor)(void*), void* object, void* module) noexcept {
   return __mingw_cxa_thread_atexit(destructor, object, module);
-}
-
-// In GCC 12.2, std::filesystem::path writes UTF-8 but reads each byte as one character, through
-// std::codecvt<wchar_t, char>::do_in. CMakeLists.txt has the linker call this function instead.
-extern "C" std::codecvt_base::result __wrap__ZNKSt7codecvtIwciE5do_inERiPKcS3_RS3_PwS5_RS5_(
-    const void*, std::mbstate_t&, const char* from, const char* from_end, const char*& from_next,
-    wchar_t* to, wchar_t* to_end, wchar_t*& to_next) {
-  const int count = MultiByteToWideChar(CP_UTF8, 0, from, static_cast<int>(from_end - from), to,
-                                        static_cast<int>(to_end - to));
-  from_next = count > 0 ? from_end : from;
-  to_next = to + count;
-  return from_next == from_end ? std::codecvt_base::ok : std::codecvt_base::error;
 }
 
 namespace netsplit::platform {
