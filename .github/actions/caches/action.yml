@@ -7,10 +7,12 @@ inputs:
 runs:
   using: composite
   steps:
+    # Each job installs its compilers again, so ccache must recognise them by their version and not by their files' times.
     - shell: bash
       run: |
         echo "CCACHE_DIR=$GITHUB_WORKSPACE/.cache/ccache" >>"$GITHUB_ENV"
         echo "CCACHE_MAXSIZE=1G" >>"$GITHUB_ENV"
+        echo "CCACHE_COMPILERCHECK=%compiler% --version" >>"$GITHUB_ENV"
     - uses: actions/cache@v6
       with:
         path: .cache/deps
