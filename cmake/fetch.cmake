@@ -15,9 +15,9 @@ set(imgui_GIT https://github.com/ocornut/imgui.git 45acd5e0e82f4c954432533ae9985
 set(imgui_DEBIAN forky imgui e7bd201d56b5ee90d24d5dac85e5c12f98bdb95410252a62d27b7f89e4566d48)
 set(imgui_STAMP imgui.h "^#define IMGUI_VERSION +\"${imgui_VERSION}\"")
 
-set(zlib_VERSION 1.3.1)
-set(zlib_GIT https://github.com/madler/zlib.git 51b7f2abdade71cd9bb0e7a373ef2610ec6f9daf)
-set(zlib_DEBIAN trixie zlib 60dd315c07f616887caa029408308a018ace66e3d142726a97db164b3b8f69fb)
+set(zlib_VERSION 1.3.2)
+set(zlib_GIT https://github.com/madler/zlib.git da607da739fa6047df13e66a2af6b8bec7c2a498)
+set(zlib_DEBIAN forky zlib 7b6903eb019983987b7112eccf90f1703f1c6c0e0cede36564bf611d19ca579d)
 
 set(benchmark_VERSION 1.9.1)
 set(benchmark_GIT https://github.com/google/benchmark.git c58e6d0710581e3a08d65c349664128a8d9a2461)
@@ -28,13 +28,13 @@ set(quickjs_GIT https://github.com/bellard/quickjs.git 19abf1888db5884a5758036ff
 set(quickjs_DEBIAN trixie quickjs ec81da5b3249ed648dbc7df4a1654988910e66a118d9b71cb63534216efcfbbe)
 set(quickjs_STAMP VERSION "^${quickjs_VERSION}$")  # each dot matches a hyphen
 
-set(glfw_VERSION 3.4)
-set(glfw_GIT https://github.com/glfw/glfw.git 7b6aead9fb88b3623e3b3725ebb42670cbe4c579)
-set(glfw_DEBIAN trixie glfw3 c038d34200234d071fae9345bc455e4a8f2f544ab60150765d7704e08f3dac01)
+set(glfw_VERSION 3.5.1)
+set(glfw_GIT https://github.com/glfw/glfw.git d9d6f0f1f967807ffade6598ea9a631ebaf37a56)
+set(glfw_DEBIAN forky glfw3 e4c2bf308ff9a26ab76c698e71c93c4570ae28afc90817e45a517fb39b019a32)
 
-set(sdl_VERSION 3.2.10)
-set(sdl_GIT https://github.com/libsdl-org/SDL.git 877399b2b2cf21e67554ed9046410f268ce1d1b2)
-set(sdl_DEBIAN trixie libsdl3 dede2b1f08d2a7c6c5ec558258de75c846c5e3ea5e5687f8b2f9d896c8467335)
+set(sdl_VERSION 3.4.18)
+set(sdl_GIT https://github.com/libsdl-org/SDL.git 829a65d769d935c4852f8159e964312c0957260a)
+set(sdl_DEBIAN forky libsdl3 993c78dc028d879e86ec9faa6a7f8c97c73921ad4d52902da6778baf98f1fea8)
 
 # Leaves `folder` filled on success and absent otherwise. Without a network git gives up at once; on a bad one it
 # gives up after a minute.
