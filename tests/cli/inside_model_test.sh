@@ -90,11 +90,40 @@ END
 }
 lock_with_pause 700ms
 expect 3 check lock.js
-prints "mutex is undecided, because its counterexample needs an unusual delay"
+prints "mutex is undecided, because the search stopped at a violation that needs an unusual delay"
 expect 1 check lock.js --ignore-model
 lock_with_pause 5s
 expect 1 check lock.js --out paused.json
 grep -q '"pause"' paused.json || fail "the counterexample pauses a worker"
+
+# A timeout is outside this model, and must not hide the race that is inside it.
+cat >counter.js <<END
+import { Client, Database, design } from "netsplit/parts";
+export class Api {
+  added = 0;
+  gaveUp = false;
+  async Add({ parts: { db } }) {
+    try {
+      const [row] = await db.select("counters", { id: 1 });
+      await db.update("counters", 1, { value: row.value + 1 });
+      this.added++;
+    } catch {
+      this.gaveUp = true;
+    }
+  }
+}
+export const scenario = design({
+  user: Client.with({ calls: 2, every: "300ms", call: ({ api }) => api.Add({}) }),
+  api: Api,
+  db: Database.with({ tables: { counters: [{ id: 1, value: 0 }] } }),
+}, { faultModel: { reorder: { maxDuration: "300ms" } } });
+export const always = {
+  noLostUpdate: ({ parts: { db, api } }) => api.added > db.rows("counters")[0].value && "An increment was lost.",
+  neverGivesUp: ({ parts: { api } }) => api.gaveUp && "The service gave up.",
+};
+END
+expect 1 check counter.js
+prints "Result: no_lost_update is violated"
 
 # The relay crashes because the response is late, so that crash is not the first cause of the loss.
 cat >relay.js <<END

@@ -138,21 +138,25 @@ bool needs_timed_confirmation(const CheckPlan& plan, const check::CheckedPropert
          !std::ranges::contains(plan.options.hold_in_time, property.name);
 }
 
-// The timed check applies the whole model. Returns nothing unless it violates the property too.
-std::optional<check::CheckedProperty> timed_violation_of(const CheckPlan& untimed,
-                                                         const std::string& property,
-                                                         const SearchControl& control) {
+// The timed check applies the whole model. Its violations take the place of the untimed check's
+// doubtful ones, and decide the properties that the untimed check has left open by stopping.
+void adopt_timed_violations(const CheckPlan& untimed, check::CheckReport& report,
+                            const SearchControl& control) {
   constexpr std::int64_t states_max = 200'000;
   CheckRequest request;
   request.timed = true;
   request.states = states_max;
+  request.stops_at_violation = untimed.options.limits.stop_at_violation;
   const Result<CheckPlan> plan = plan_check(untimed.scenario, request);
-  if (!plan) return std::nullopt;
-  const Result<check::CheckReport> report = run_check_plan(plan.value(), control);
-  if (!report) return std::nullopt;
-  const check::CheckedProperty* found = find_named(report.value().properties, property);
-  if (found == nullptr || found->standing != PropertyStatus::violated) return std::nullopt;
-  return *found;
+  if (!plan) return;
+  const Result<check::CheckReport> timed = run_check_plan(plan.value(), control);
+  if (!timed) return;
+  for (check::CheckedProperty& property : report.properties) {
+    const check::CheckedProperty* found = find_named(timed.value().properties, property.name);
+    if (found == nullptr || found->standing != PropertyStatus::violated || !found->way) continue;
+    if (property.standing == PropertyStatus::open || needs_timed_confirmation(untimed, property))
+      property = *found;
+  }
 }
 
 void leave_undecided(check::CheckReport& report, check::CheckedProperty& property,
@@ -286,19 +290,22 @@ Result<check::CheckReport> run_check_plan(const CheckPlan& plan, const SearchCon
   Result<check::CheckReport> made =
       explore_setup(plan.scenario.setup, options, control, on_progress);
   if (!made) return made;
-  for (check::CheckedProperty& property : made.value().properties) {
-    if (const std::optional<check::ModelBreach> breach = breach_in_path(plan, property)) {
-      leave_undecided(made.value(), property, outside_model_phrase(*breach));
-    } else if (!needs_timed_confirmation(plan, property)) {
-      continue;
-    } else if (auto timed = timed_violation_of(plan, property.name, control)) {
-      property = std::move(*timed);
-    } else {
-      leave_undecided(
-          made.value(), property,
-          phrase("its counterexample needs an unusual delay, and a short timed check "
-                 "found none inside the fault model; a full timed check can decide it"));
-    }
+  check::CheckReport& report = made.value();
+  for (check::CheckedProperty& property : report.properties) {
+    if (const std::optional<check::ModelBreach> breach = breach_in_path(plan, property))
+      leave_undecided(report, property, outside_model_phrase(*breach));
+  }
+  const auto is_doubtful = [&](const check::CheckedProperty& property) {
+    return needs_timed_confirmation(plan, property);
+  };
+  if (std::ranges::any_of(report.properties, is_doubtful))
+    adopt_timed_violations(plan, report, control);
+  for (check::CheckedProperty& property : report.properties) {
+    if (!is_doubtful(property)) continue;
+    leave_undecided(report, property,
+                    phrase("the search stopped at a violation that needs an unusual delay, and a "
+                           "short timed check found none inside the fault model. A full timed "
+                           "check (--timed) can decide it"));
   }
   return made;
 }
