@@ -66,6 +66,21 @@ lab.test('a design from a link is shared until it is adopted, and one file moves
   assert.equal(lines[0], listed, 'a restored design with the same title does not take the name');
 }, { closed: true, expected: /favicon|404/ });
 
+lab.test('a link to an answer opens that answer, also after its code has become a design', async (at) => {
+  await at.command('learn', 'ride-dispatch');
+  await at.command('challenge', 'add=request.assign');
+  const { link } = await at.shows((state) => state.link.startsWith('#v1.'), 'the address has the answer');
+  await visit_as_stranger(at, link);
+  await at.shows((state) => state.challenge?.steps, 'the answer is open');
+  await at.command('challenge', 'code');
+  await at.page.locator('#editor #adopt').click();
+  await at.page.goto(`${at.url}icon.svg`);
+  await at.page.goto(at.url + link);
+  await at.until(() => at.page.evaluate(() => window.netsplit?.running && netsplit.editor), 'the editor is loaded');
+  await at.rests();
+  assert.equal((await at.mirror()).screen, 'challenge');
+}, { alone: true, expected: /favicon|404/ });
+
 lab.test('a newer session is set aside, and an unfinished text of 0.7.0 moves into its attempt', async (at) => {
   await at.command('learn', 'fix-lamport-clock');
   await at.page.locator('.cm-content').waitFor();

@@ -320,7 +320,7 @@ function resume(address) {
   const step = designs.last_visit().lesson ?? -1;
   const source = Module.ccall('page_code', 'string');
   const saved = design_running(source) ?? designs.all().find((one) => address && one.address === address);
-  if (!source || !(saved || is_template(source)) || netsplit.mirror().attempt) return;
+  if (!source || !(saved || is_template(source)) || netsplit.mirror().screen === 'challenge') return;
   take(source, saved);
   lesson.go_to(step);
   seen_entry = current_entry();

@@ -30,6 +30,7 @@ interface ApiMember {
 interface Mirror {
   language: string;
   link: string;
+  screen: string;
   nodes: { name: string; caption: string }[];
   properties: { name: string; standing: string }[];
   checker: { tasks: { kind: string; running: boolean; stale: boolean; findings: { name: string; standing: string }[] }[] };
