@@ -173,6 +173,7 @@ set_target_properties(netsplit_script_base PROPERTIES UNITY_BUILD OFF)  # each p
 set_target_properties(netsplit_script_wire PROPERTIES UNITY_BUILD OFF)
 target_link_libraries(netsplit_script_engine PRIVATE netsplit_json)
 target_link_libraries(netsplit_script_interpreter PRIVATE quickjs netsplit_json)
+netsplit_optimise_for_tests(netsplit_script_interpreter)
 add_library(netsplit_script INTERFACE)  # the engine with the interpreter in the same program
 target_link_libraries(netsplit_script INTERFACE netsplit_script_engine netsplit_script_interpreter netsplit_core)
 if(NOT EMSCRIPTEN)

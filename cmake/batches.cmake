@@ -71,7 +71,8 @@ function(netsplit_assign_batches)
     if(NOT is_batched OR NOT sources)
       continue()
     endif()
-    set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP
+      UNITY_BUILD_RELOCATABLE ${PROJECT_IS_TOP_LEVEL})  # for ccache: a batch is the same in every clone
     get_property(size TARGET ${target} PROPERTY UNITY_BUILD_BATCH_SIZE)
     list(LENGTH sources count)
     math(EXPR batches "(${count} + ${size} - 1) / ${size}")

@@ -96,6 +96,7 @@ target_include_directories(quickjs SYSTEM PUBLIC ${NETSPLIT_GENERATED}/quickjs P
 target_compile_definitions(quickjs PRIVATE _GNU_SOURCE CONFIG_VERSION="${quickjs_VERSION}"
   $<$<BOOL:${EMSCRIPTEN}>:EMSCRIPTEN>)
 target_compile_options(quickjs PRIVATE $<IF:$<CONFIG:Debug>,-O1;-g0,-O3>)
+netsplit_optimise_for_tests(quickjs)
 if(EMSCRIPTEN)
   target_compile_options(quickjs PRIVATE -Os)
 endif()

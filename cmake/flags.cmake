@@ -41,6 +41,13 @@ function(netsplit_optimise_lightly target)
   endif()
 endfunction()
 
+# For the code in which the slow tests spend most of their time: -O2 saves more there than it takes to compile.
+function(netsplit_optimise_for_tests target)
+  if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT NETSPLIT_SANITIZE AND NOT EMSCRIPTEN)
+    target_compile_options(${target} PRIVATE -O2)
+  endif()
+endfunction()
+
 find_program(CCACHE ccache)
 if(CCACHE AND NOT EMSCRIPTEN)  # emcc takes it through EM_COMPILER_WRAPPER: see toolchain-emscripten.cmake
   set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE})
@@ -77,6 +84,7 @@ if(NETSPLIT_SANITIZE)
   # A null pointer is caught when it is used; to check for it, and for alignment, at each use costs a quarter of the time.
   add_compile_options(-fsanitize=${NETSPLIT_SANITIZE} -fno-sanitize=null,alignment,object-size,vptr
     -fno-sanitize-recover=all -fno-omit-frame-pointer)
+  add_compile_options(-fdebug-prefix-map=${PROJECT_BINARY_DIR}=.)  # ccache can then share objects with line numbers
   add_link_options(-fsanitize=${NETSPLIT_SANITIZE})
 endif()
 
@@ -86,9 +94,10 @@ if(NETSPLIT_WERROR STREQUAL "AUTO" AND NOT "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX
   set(NETSPLIT_WERROR OFF)
 endif()
 
+file(RELATIVE_PATH relative_source_dir ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})  # as ccache passes it to the compiler
 add_library(netsplit_flags INTERFACE)
 target_compile_options(netsplit_flags INTERFACE
-  -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=  # messages name files as the repository does
+  -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/= -fmacro-prefix-map=${relative_source_dir}=  # messages name files as the repository does
   -Wall -Wextra -Wpedantic -Wnon-virtual-dtor -Woverloaded-virtual
   -Wno-invalid-offsetof # every compiler we know gives the offset in any struct without virtual bases
   $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>

@@ -11,5 +11,7 @@ set(CMAKE_CROSSCOMPILING_EMULATOR ${NODE})
 
 find_program(CCACHE ccache)
 if(CCACHE)
-  set_property(GLOBAL PROPERTY RULE_LAUNCH_COMPILE "${CMAKE_COMMAND} -E env EM_COMPILER_WRAPPER=${CCACHE}")
+  # Each clone installs its own copy of the compiler, so ccache must recognise it by its version.
+  set_property(GLOBAL PROPERTY RULE_LAUNCH_COMPILE
+    "${CMAKE_COMMAND} -E env EM_COMPILER_WRAPPER=${CCACHE} CCACHE_COMPILERCHECK=string:emscripten-${EMSCRIPTEN_VERSION}")
 endif()

@@ -1,11 +1,12 @@
 // Reads from a configured unity build how each file is compiled, and which files include which.
 
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { relative } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 
 // The build may know the project by a path with a symbolic link. Generated files may not exist yet.
 const existing = (paths) => paths.filter((path) => existsSync(path)).map((path) => relative('', realpathSync(path)));
-const included_by = (file) => existing([...readFileSync(file, 'utf8').matchAll(/^#include "(.+)"/gm)].map(([, name]) => name));
+const included_by = (file) => existing([...readFileSync(file, 'utf8').matchAll(/^#include "(.+)"/gm)]
+  .map(([, name]) => name.startsWith('../') ? resolve(dirname(file), name) : name));  // a batch names generated files in this way
 
 // Returns:
 //   commands   for each source and each header that a source reaches, a shell command without input or output
