@@ -10,7 +10,6 @@
 
   /** @type {Map<string, object>} Entries that the browser refused to store. They last until the page is closed. */
   const unstored = new Map();
-  let has_warned = false;
   /** @type {{language: string, text: string} | undefined} */
   let listing;
 
@@ -69,11 +68,8 @@
   function store_design(id, changes) {
     netsplit.protect_storage();
     if (update(key_of(id), changes)) return true;
-    if (!has_warned) {
-      netsplit.say(netsplit.words('This browser cannot save your design, because its storage is full or disabled. ' +
-        'Use Download to keep a copy.'));
-    }
-    has_warned = true;
+    netsplit.warn_of_storage(netsplit.words('This browser cannot save your design, because its storage is full or disabled. ' +
+      'Use Download to keep a copy.'));
     return false;
   }
 

@@ -9,14 +9,19 @@
   let has_progress = false;  // the user has made some during this visit
   let has_warned = false;
 
+  /** @param {string} sentence Only the first warning of a visit is shown, because designs and progress fail together. */
+  netsplit.warn_of_storage = function (sentence) {
+    if (!has_warned) netsplit.say(sentence);
+    has_warned = true;
+  };
+
   netsplit.keep = function (text) {
     if (netsplit.awaits_code || (netsplit.translating && !netsplit.running)) return;
     try {
       localStorage.setItem(key, text);
     } catch {
-      if (!has_progress || has_warned) return;
-      has_warned = true;
-      netsplit.say(netsplit.words('This browser cannot save your work, because its storage is full or disabled. ' +
+      if (!has_progress) return;
+      netsplit.warn_of_storage(netsplit.words('This browser cannot save your work, because its storage is full or disabled. ' +
         'Choose “Save all my work” in the menu before you leave.'));
     }
   };
