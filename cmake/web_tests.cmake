@@ -13,8 +13,8 @@ foreach(script IN LISTS scripts)
   set_tests_properties(web/${name} PROPERTIES WORKING_DIRECTORY ${folder} FIXTURES_REQUIRED web_driver
     ENVIRONMENT NETSPLIT_SITE=${NETSPLIT_SITE})
 endforeach()
-# The longest one begins first, so that both processors are busy until the end.
-set_tests_properties(web/code_test PROPERTIES COST 100)
+# The longest ones begin first, so that both processors are busy until the end.
+set_tests_properties(web/design_test web/learn_test web/visitors_test PROPERTIES COST 100)
 
 if(TARGET npm_package)
   netsplit_shell_tests(npm npm_package ${NETSPLIT_NPM_TARBALL})
