@@ -25,8 +25,8 @@ lab.test('a design from a link is shared until it is adopted, and one file moves
   await at.command('code', 'checkout');
   await at.page.locator('.cm-content').waitFor();
   const friends = `${await text_of(at)}// by a friend\n`;
+  const { link: first_link } = await at.shows((state) => state.link.startsWith('#/design/v1.'), 'the address has the template');
   await at.replace_code(friends);
-  const first_link = (await at.mirror()).link;
   const { link } = await at.shows((state) => state.link !== first_link, 'the address has the edit');
   assert.equal(await at.page.locator('#editor #shared').isVisible(), false);
 
@@ -68,6 +68,7 @@ lab.test('a design from a link is shared until it is adopted, and one file moves
 
 lab.test('a link to an answer opens that answer, also after its code has become a design', async (at) => {
   await at.command('learn', 'ride-dispatch');
+  await at.shows((state) => state.link === '#ride-dispatch', 'the address names the problem');
   await at.command('challenge', 'add=request.assign');
   const { link } = await at.shows((state) => state.link.startsWith('#v1.'), 'the address has the answer');
   await visit_as_stranger(at, link);
