@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/base/spelling.h"
 #include "core/history/edn.h"
@@ -121,8 +122,7 @@ std::vector<std::string> csv_header(std::string_view line, char& separator) {
       if (column == "function" || column == "op" || column == "operation") column = "f";
       if (column == "client") column = "process";
     }
-    if (!std::ranges::contains(columns, "process") || !std::ranges::contains(columns, "type") ||
-        !std::ranges::contains(columns, "f"))
+    if (!contains(columns, "process") || !contains(columns, "type") || !contains(columns, "f"))
       continue;
     separator = candidate;
     return columns;

@@ -1,7 +1,5 @@
 #include "core/search/sweep/sweep.h"
 
-#include <algorithm>
-
 #include "core/base/error_text.h"
 #include "core/base/hash.h"
 #include "core/base/lists.h"
@@ -42,7 +40,7 @@ Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertySt
   std::vector<SweptProperty> properties;
   std::vector<std::string> known;
   for (const PropertyState& state : states) {
-    const bool named = std::ranges::contains(judged, state.name);
+    const bool named = contains(judged, state.name);
     if (named && !is_judged_in_each_run(state.kind)) {
       return Error{
           phrase("\"{}\" is a reachability property, which a single run cannot violate; choose a "
@@ -54,7 +52,7 @@ Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertySt
     known.emplace_back(state.name);
   }
   for (const std::string& name : judged) {
-    if (std::ranges::contains(known, name)) continue;
+    if (contains(known, name)) continue;
     return Error{unknown_name(phrase("property"), name, known)};
   }
   return properties;
@@ -97,7 +95,7 @@ std::optional<Sweep> Sweep::told_by(const std::vector<std::string>& properties,
     const SweptProperty* found = find_named(properties_, name);
     if (found == nullptr) return std::nullopt;
     told.properties_.push_back(*found);
-    told.properties_.back().judged = std::ranges::contains(judged, name);
+    told.properties_.back().judged = contains(judged, name);
   }
   return told;
 }

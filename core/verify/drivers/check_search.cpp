@@ -134,8 +134,8 @@ bool needs_timed_confirmation(const CheckPlan& plan, const check::CheckedPropert
     return false;
   return property.standing == PropertyStatus::violated && property.way &&
          !property.way->timing.empty() &&
-         !std::ranges::contains(plan.options.expected_violations, property.name) &&
-         !std::ranges::contains(plan.options.hold_in_time, property.name);
+         !contains(plan.options.expected_violations, property.name) &&
+         !contains(plan.options.hold_in_time, property.name);
 }
 
 // The timed check applies the whole model. Its violations take the place of the untimed check's
