@@ -43,6 +43,7 @@ matrix_run() {
 
 matrix_clang() {
   use_toolchain clang clangxx=22 libcxx-devel=22 cli11 doctest nlohmann_json zlib glfw libgl-devel
+  # shellcheck disable=SC2154  # cmake/toolchains.sh sets the folder
   export CC=clang CXX=clang++ CXXFLAGS=-stdlib=libc++ CMAKE_PREFIX_PATH=$toolchains/clang
   enter_clone clang
   test_tier dev quick
