@@ -65,7 +65,7 @@ Documents::Documents(App& app, Prompts& prompts, FileChooser& chooser, Settings&
 // Brings the open document up to date with the workspace.
 Documents::Document& Documents::document() {
   const bool is_new = !document_ || current_ != workspace_.document;
-  if (is_new) document_.emplace();
+  if (is_new) document_.emplace(Document{});
   Document& open = *document_;
   const std::tuple now{workspace_.generation(), workspace_.link_due_s,
                        workspace_.stage.is_simplified};
