@@ -6,6 +6,8 @@ if(TARGET netsplit_sdl)
   add_library(netsplit_sdl_dialogs STATIC ui/desktop/dialogs/sdl.cpp)
   target_link_libraries(netsplit_sdl_dialogs PUBLIC netsplit_core PRIVATE netsplit_sdl)
   set(dialogs netsplit_sdl_dialogs)
+  # SDL 3.2.10 refers to its virtual joystick even when joysticks are turned off, and then does not link.
+  target_compile_definitions(SDL3-static PRIVATE SDL_VIRTUAL_JoystickDriver=SDL_DUMMY_JoystickDriver)
 endif()
 
 netsplit_sources(desktop_sources ui/desktop ui/desktop/window)

@@ -28,13 +28,13 @@ set(quickjs_GIT https://github.com/bellard/quickjs.git 19abf1888db5884a5758036ff
 set(quickjs_DEBIAN trixie quickjs ec81da5b3249ed648dbc7df4a1654988910e66a118d9b71cb63534216efcfbbe)
 set(quickjs_STAMP VERSION "^${quickjs_VERSION}$")  # each dot matches a hyphen
 
-set(glfw_VERSION 3.5.1)
-set(glfw_GIT https://github.com/glfw/glfw.git d9d6f0f1f967807ffade6598ea9a631ebaf37a56)
-set(glfw_DEBIAN forky glfw3 e4c2bf308ff9a26ab76c698e71c93c4570ae28afc90817e45a517fb39b019a32)
+set(glfw_VERSION 3.4)
+set(glfw_GIT https://github.com/glfw/glfw.git 7b6aead9fb88b3623e3b3725ebb42670cbe4c579)
+set(glfw_DEBIAN trixie glfw3 c038d34200234d071fae9345bc455e4a8f2f544ab60150765d7704e08f3dac01)
 
-set(sdl_VERSION 3.4.18)
-set(sdl_GIT https://github.com/libsdl-org/SDL.git 829a65d769d935c4852f8159e964312c0957260a)
-set(sdl_DEBIAN forky libsdl3 993c78dc028d879e86ec9faa6a7f8c97c73921ad4d52902da6778baf98f1fea8)
+set(sdl_VERSION 3.2.10)
+set(sdl_GIT https://github.com/libsdl-org/SDL.git 877399b2b2cf21e67554ed9046410f268ce1d1b2)
+set(sdl_DEBIAN trixie libsdl3 dede2b1f08d2a7c6c5ec558258de75c846c5e3ea5e5687f8b2f9d896c8467335)
 
 # Leaves `folder` filled on success and absent otherwise. Without a network git gives up at once; on a bad one it
 # gives up after a minute.
