@@ -64,7 +64,8 @@ JobFinding finding_of(const Scenario& scenario, const check::CheckedProperty& pr
     finding.changes = property.way->changes;
     if (const auto& start = property.way->loop_start)
       finding.loop_start = static_cast<std::int64_t>(*start);
-    finding.remark = joined(std::array{property.way->afterwards, property.way->timing}, " ");
+    const Phrase delay = property.way->unusual_delay.value_or(Phrase());
+    finding.remark = joined(std::array{property.way->afterwards, delay}, " ");
     const Scenario found = scenario_of(scenario, property);
     const Result<std::string> link = link_to(found);
     show(finding, found, link ? link.value() : "");

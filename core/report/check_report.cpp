@@ -116,7 +116,7 @@ std::string check_json(const Scenario& scenario, const check::CheckOptions& opti
       one["steps"] = english_list(property.way->steps);
       one["changes"] = english_list(property.way->changes);
       if (property.way->loop_start) one["loop_start"] = *property.way->loop_start;
-      if (!property.way->timing.empty()) one["timing"] = property.way->timing.english();
+      if (const auto& delay = property.way->unusual_delay) one["timing"] = delay->english();
       if (!property.way->afterwards.empty()) one["afterwards"] = property.way->afterwards.english();
       ShareLink link;
       link.scenario = scenario_of(scenario, property);

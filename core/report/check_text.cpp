@@ -143,7 +143,8 @@ std::string numbered_steps_text(const std::vector<Phrase>& steps,
 
 // A timed path already has the steps of its explanation, and a loop needs every one of its steps.
 std::string path_text(const check::Path& path, std::string_view property) {
-  const std::string remarks = remark_line(path.afterwards) + remark_line(path.timing);
+  const std::string remarks =
+      remark_line(path.afterwards) + remark_line(path.unusual_delay.value_or(Phrase()));
   if (!path.setup.manual || path.loop_start)
     return numbered_steps_text(path.steps, path.changes, path.loop_start) + remarks;
   const Explanation explanation = explain_run(*make_session(path.setup).value(), property);

@@ -18,7 +18,7 @@ std::string timing_of(const Setup& setup, std::string_view property) {
     if (one.name != property) continue;
     REQUIRE(one.way.has_value());
     CHECK(one.way->kind == check::WayKind::shortest);
-    return one.way->timing.english();
+    return one.way->unusual_delay.value_or(Phrase()).english();
   }
   FAIL("no such property");
   return {};

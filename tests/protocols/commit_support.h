@@ -56,7 +56,7 @@ inline Scenario small(const std::string& protocol, const std::string& parameters
 }
 
 inline bool is_loop_with_delays(const check::CheckedProperty& property) {
-  return property.way && property.way->loop_start && !property.way->timing.empty();
+  return property.way && property.way->loop_start && property.way->unusual_delay;
 }
 
 // Every run of the setup with so many crashes, of anyone at any moment; with two transactions each

@@ -185,7 +185,9 @@ struct Path {
   // For each step, the fields of its node that changed.
   std::vector<Phrase> changes;
   std::optional<std::size_t> loop_start;  // of a lasso: the index of the loop's first step
-  Phrase timing;  // a sentence: what it takes that the scenario's times do not give; or empty
+  // Present if the steps cannot happen with the scenario's latencies and timers. The sentence says
+  // which delay they need.
+  std::optional<Phrase> unusual_delay;
   // A sentence: what of all that may still happen could undo what it leads to; or empty.
   Phrase afterwards;
 };

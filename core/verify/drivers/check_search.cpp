@@ -1,7 +1,6 @@
 #include "core/verify/drivers/check_search.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "core/base/lists.h"
@@ -101,39 +100,17 @@ bool replaces_fault_bounds(const CheckRequest& request, const CheckRequest& defa
   });
 }
 
-// In the untimed check, any step can be arbitrarily late.
-check::FaultModel without_time(check::FaultModel model) {
-  for (std::optional<check::FaultBounds>& bounds : model.kinds) {
-    if (bounds && bounds->max_duration_us != 0) bounds->max_duration_us.reset();
-  }
-  for (const check::FaultKind kind : {check::FaultKind::reorder, check::FaultKind::pause})
-    model.kinds[static_cast<std::size_t>(kind)].emplace();
-  return model;
+// What the model gate says about the property's counterexample, if it has one.
+PathAdmission admission_of(const CheckPlan& plan, const check::CheckedProperty& property) {
+  if (!plan.model || !property.way || property.standing != PropertyStatus::violated) return {};
+  if (!plan.model->covers(property.name)) return {};
+  return admit_path(*plan.model, plan.scenario.setup, *property.way, property.kind,
+                    plan.options.timed.has_value());
 }
 
-std::optional<check::ModelBreach> breach_in_path(const CheckPlan& plan,
-                                                 const check::CheckedProperty& property) {
-  if (!plan.model || !plan.model->covers(property.name) || !property.way ||
-      property.standing != PropertyStatus::violated)
-    return std::nullopt;
-  return breach_in_counterexample({*plan.model, plan.scenario.setup}, property.way->setup,
-                                  property.kind);
-}
-
-bool allows_any_delay(const check::FaultModel& model) {
-  return std::ranges::all_of(std::array{check::FaultKind::reorder, check::FaultKind::pause},
-                             [&](check::FaultKind kind) {
-                               return model.allows(kind) && !model.bounds(kind).max_duration_us;
-                             });
-}
-
-// Whether the untimed check's counterexample needs a delay that the fault model may forbid. A
-// scenario that expects the violation has asked for such a counterexample.
+// A scenario that expects the violation has asked for a counterexample with any delay.
 bool needs_timed_confirmation(const CheckPlan& plan, const check::CheckedProperty& property) {
-  if (!plan.model || plan.options.timed || allows_any_delay(*plan.scenario.fault_model))
-    return false;
-  return property.standing == PropertyStatus::violated && property.way &&
-         !property.way->timing.empty() &&
+  return admission_of(plan, property).has_doubtful_delay &&
          !contains(plan.options.expected_violations, property.name) &&
          !contains(plan.options.hold_in_time, property.name);
 }
@@ -274,7 +251,7 @@ Result<CheckPlan> plan_check(Scenario scenario, const CheckRequest& request) {
   }
   if (applies_to_check(scenario, timed) &&
       !replaces_fault_bounds(request, default_check_request(scenario, timed)))
-    plan.model = timed ? *scenario.fault_model : without_time(*scenario.fault_model);
+    plan.model = scenario.fault_model;
   plan.scenario = std::move(scenario);
   return plan;
 }
@@ -283,7 +260,7 @@ Result<check::CheckReport> run_check_plan(const CheckPlan& plan, const SearchCon
                                           const check::ReportProgress& on_progress) {
   check::CheckOptions options = plan.options;
   options.on_found = [&](const check::CheckedProperty& found) {
-    if (plan.options.on_found && !breach_in_path(plan, found) &&
+    if (plan.options.on_found && !admission_of(plan, found).breach &&
         !needs_timed_confirmation(plan, found))
       plan.options.on_found(found);
   };
@@ -292,7 +269,7 @@ Result<check::CheckReport> run_check_plan(const CheckPlan& plan, const SearchCon
   if (!made) return made;
   check::CheckReport& report = made.value();
   for (check::CheckedProperty& property : report.properties) {
-    if (const std::optional<check::ModelBreach> breach = breach_in_path(plan, property))
+    if (const std::optional<check::ModelBreach> breach = admission_of(plan, property).breach)
       leave_undecided(report, property, outside_model_phrase(*breach));
   }
   const auto is_doubtful = [&](const check::CheckedProperty& property) {
@@ -302,10 +279,11 @@ Result<check::CheckReport> run_check_plan(const CheckPlan& plan, const SearchCon
     adopt_timed_violations(plan, report, control);
   for (check::CheckedProperty& property : report.properties) {
     if (!is_doubtful(property)) continue;
-    leave_undecided(report, property,
-                    phrase("the search stopped at a violation that needs an unusual delay, and a "
-                           "short timed check found none inside the fault model. A full timed "
-                           "check (--timed) can decide it"));
+    leave_undecided(
+        report, property,
+        phrase("the search stopped at a violation that needs an unusual delay, and a "
+               "short timed check did not confirm it inside the fault model. A full timed "
+               "check (--timed) can decide it"));
   }
   return made;
 }

@@ -7,6 +7,7 @@
 
 #include "core/run/faults/fault_rules.h"
 #include "core/scenario/scenario.h"
+#include "core/search/check/check.h"
 
 namespace netsplit {
 
@@ -20,6 +21,17 @@ check::FaultRules rules_for(const Scenario& scenario, std::string_view property)
 // Requires: the run is valid, and has the nodes and the links of the rules' scenario.
 std::optional<check::ModelBreach> breach_in_counterexample(const check::FaultRules& rules,
                                                            const Setup& run, PropertyKind kind);
+
+// A path may be reported if it has neither of these.
+struct PathAdmission {
+  std::optional<check::ModelBreach> breach;
+  // The path needs a delay, and only a timed check can tell whether the model allows one that long.
+  bool has_doubtful_delay = false;
+};
+
+// The same test for a path of the model checker, whose steps have no times unless `is_timed`.
+PathAdmission admit_path(const check::FaultModel& model, const Setup& setup,
+                         const check::Path& path, PropertyKind kind, bool is_timed);
 
 // Says that a search has found a violation only in a run that breaks this rule.
 Phrase outside_model_phrase(const check::ModelBreach& breach);

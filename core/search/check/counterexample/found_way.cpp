@@ -108,7 +108,7 @@ std::optional<Path> path_through(const CheckedProtocol& protocol, const WorldMod
     NETSPLIT_ASSERT(replay.is_at(states[i]));
     timing.note(replay.world(), states[i - 1], *act, states[i]);
   }
-  way.timing = timing.what_is_late();
+  way.unusual_delay = timing.what_is_late();
   // Some time between the steps makes them easier to see. A protocol that reads its clock may then
   // do something else, so the later attempts let each step happen as early as possible.
   for (const auto& [apart_us, may_reorder] :

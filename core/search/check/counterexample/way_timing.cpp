@@ -164,12 +164,12 @@ auto WayTiming::bounds_of(const std::vector<Span>& spans) const -> std::vector<B
   return bounds;
 }
 
-Phrase WayTiming::what_is_late() const {
+std::optional<Phrase> WayTiming::what_is_late() const {
   std::vector<Span> spans = spans_;
   for (const auto& [sequence, timer] : timers_) spans.push_back({timer, steps_, false});
   for (const auto& [id, message] : messages_) spans.push_back({message, steps_, false});
   const std::vector<Bound> circle = impossible_circle(bounds_of(spans), steps_ + 1);
-  if (circle.empty()) return {};
+  if (circle.empty()) return std::nullopt;
   // A message that the path never delivers need not matter at all.
   const bool blames_undelivered = std::any_of(circle.begin(), circle.end(), [](const Bound& bound) {
     return bound.span != nullptr && !bound.span->over && bound.span->of.content == nullptr;

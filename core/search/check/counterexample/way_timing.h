@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -31,7 +32,7 @@ class WayTiming {
   void note(const WorldBase& world, const State& from, const Transition& act, const State& to);
 
   // Empty when nothing has to be late.
-  Phrase what_is_late() const;
+  std::optional<Phrase> what_is_late() const;
 
  private:
   // A message or a timer, from the step that sent or set it.
