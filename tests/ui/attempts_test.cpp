@@ -15,6 +15,7 @@
 #include "core/library/challenge/rules.h"
 #include "tests/script/experiments.h"
 #include "tests/ui/harness.h"
+#include "ui/screens/playground/strokes.h"
 #include "ui/workspace/jobs_at_once.h"
 #include "ui/workspace/workspace.h"
 
@@ -74,6 +75,16 @@ class Tab {
     std::string code = unfinished.empty() ? *app_->code() : unfinished;
     code.insert(code.find("  // END your code"), line + "\n");
     (void)app_->change_code(code, CodeChange::typed);
+    settle();
+  }
+  void draw_event(std::int32_t process, Time at_s) {
+    put_stroke(workspace(), {.from = NodeId{process}, .sent_us = seconds(at_s)});
+    settle();
+  }
+  void clear_drawing() {
+    Setup empty = workspace().timeline->setup();
+    empty.script.clear();
+    redraw_with(workspace(), empty);
     settle();
   }
   // The tab gets no chance to save anything first.
@@ -477,6 +488,62 @@ TEST_CASE("work file: a damaged or newer file gets one message, and changes noth
     CHECK_MESSAGE(restored.error().contains(message), restored.error());
     CHECK(other.workspace().saved.attempts.empty());
   }
+}
+
+constexpr const char* board_address = "#play-diagram";
+
+TEST_CASE("drawings: two tabs, Clear and a restored file each keep their own drawing") {
+  Browser browser;
+  Tab first(browser.storage);
+  first.open(board_address);
+  first.draw_event(0, 8);
+  Tab second(browser.storage);
+  second.open(board_address);
+  CHECK(second.shown() == first.shown());
+  first.draw_event(1, 9);
+  second.draw_event(2, 10);
+  std::set<std::string> drawings{first.shown(), second.shown()};
+  first.clear_drawing();
+  first.draw_event(1, 1);
+  drawings.insert(first.shown());
+
+  std::string other_storage;
+  Tab other(other_storage);
+  other.open(board_address);
+  other.draw_event(2, 11);
+  drawings.insert(other.shown());
+  REQUIRE(first.restore(other.saved_file()));
+  REQUIRE(drawings.size() == 4);
+  CHECK((Tab(browser.storage).all_attempts(board_address) == drawings));
+}
+
+TEST_CASE("drawings: an edited drawing from a link becomes the user's own only by adoption") {
+  Browser browser;
+  std::string friends_storage;
+  Tab friends(friends_storage);
+  friends.open(board_address);
+  const std::string example = friends.shown();
+  friends.draw_event(0, 8);
+
+  Tab tab(browser.storage);
+  tab.open(friends.workspace().address());
+  tab.draw_event(1, 9);
+  const std::string edited = tab.shown();
+  tab.reload();
+  CHECK(tab.workspace().attempts.is_shared());
+  tab.open(board_address);
+  CHECK(tab.shown() == example);
+  tab.act({"open=1"});
+  CHECK(tab.shown() == edited);
+  CHECK(tab.workspace().attempts.is_shared());
+  tab.command("undo");  // the example must not take its place
+  CHECK(tab.shown() == edited);
+
+  tab.act({"adopt"});
+  Tab later(browser.storage);
+  later.open(board_address);
+  CHECK(later.shown() == edited);
+  CHECK_FALSE(later.workspace().attempts.is_shared());
 }
 
 TEST_CASE("saved session: simultaneous edits both stay, and a long session drops no attempt") {

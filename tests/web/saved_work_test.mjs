@@ -52,7 +52,7 @@ lab.test('a design from a link is shared until it is adopted, and one file moves
 
   await visit_as_stranger(at, '#practise');
   await at.page.locator('#mirror-file').setInputFiles({ name: 'netsplit-work.json', mimeType: 'application/json', buffer });
-  await at.shows((state) => state.toast.startsWith('Added to your work: 1 attempt, 1 design'), 'the work is restored');
+  await at.shows((state) => state.toast.startsWith('Added to your work: 1 attempt or drawing, 1 design'), 'the work is restored');
   await at.command('learn', 'fix-lamport-clock');
   await editor_shows(at, unfinished);
   await at.page.evaluate(() => netsplit.open_design(netsplit.designs_text().split('\t')[0]));

@@ -1,4 +1,4 @@
-// Lists the saved attempts at the open challenge, each with a summary of what it contains.
+// Lists the saved attempts at the open challenge or drawing board, each with a summary.
 #include <algorithm>
 #include <set>
 #include <sstream>
@@ -7,6 +7,7 @@
 
 #include "core/library/challenge/answer.h"
 #include "core/library/challenge/rules.h"
+#include "core/scenario/node_names.h"
 #include "core/scenario/registry.h"
 #include "ui/panels/panels.h"
 #include "ui/text/strings.h"
@@ -73,13 +74,32 @@ SummaryLines fix_summary(const Scenario& reference, const Attempt& attempt) {
   return lines;
 }
 
+SummaryLines drawing_summary(const Setup& drawing) {
+  const NodeIndex nodes(drawing.nodes);
+  SummaryLines lines;
+  for (const Input& input : drawing.script) {
+    if (input.action != Action::request) continue;
+    const std::string sender = nodes.name(input.groups.front().front());
+    const std::string event = input.arguments.empty()
+                                  ? t("Local event at {}", {sender})
+                                  : t("{} sends to {}", {sender, input.arguments.front().second});
+    lines.push_back(clock_text(input.at_us, 1) + "  " + event);
+  }
+  return lines;
+}
+
+SummaryLines full_summary(const Scenario& reference, const Attempt& attempt) {
+  const Scenario& scenario = attempt.content.scenario;
+  if (!reference.challenge) return drawing_summary(scenario.setup);
+  const ChallengeKind kind = reference.challenge->kind;
+  if (kind == ChallengeKind::interview) return answer_summary(reference, scenario);
+  if (kind == ChallengeKind::break_it) return moves_summary(reference, scenario);
+  return fix_summary(reference, attempt);
+}
+
 SummaryLines attempt_summary(const Scenario& reference, const Attempt& attempt) {
   constexpr std::size_t lines_max = 7;
-  const ChallengeKind kind = reference.challenge->kind;
-  const Scenario& scenario = attempt.content.scenario;
-  SummaryLines lines = kind == ChallengeKind::interview  ? answer_summary(reference, scenario)
-                       : kind == ChallengeKind::break_it ? moves_summary(reference, scenario)
-                                                         : fix_summary(reference, attempt);
+  SummaryLines lines = full_summary(reference, attempt);
   if (lines.size() <= lines_max) return lines;
   const std::size_t hidden = lines.size() - (lines_max - 1);
   lines.resize(lines_max - 1);
@@ -87,11 +107,20 @@ SummaryLines attempt_summary(const Scenario& reference, const Attempt& attempt) 
   return lines;
 }
 
+std::string attempt_label(const Attempt& attempt) {
+  const Scenario& scenario = attempt.content.scenario;
+  if (!scenario.challenge) {
+    const std::int64_t count = NodeIndex(scenario.setup.nodes).count();
+    return translated(plural(count, "{} process", "{} processes"));
+  }
+  std::string label(attempt.is_accepted ? t("Accepted") : t("Unfinished"));
+  if (scenario.challenge->kind == ChallengeKind::interview)
+    label += " · " + t("Round {}", {scenario.challenge->interview.answer.round});
+  return label;
+}
+
 std::string attempt_title(const Attempts& attempts, const Attempt& attempt) {
-  const Challenge& rules = *attempt.content.scenario.challenge;
-  std::string title(attempt.is_accepted ? t("Accepted") : t("Unfinished"));
-  if (rules.kind == ChallengeKind::interview)
-    title += " · " + t("Round {}", {rules.interview.answer.round});
+  std::string title = attempt_label(attempt);
   if (attempt.is_shared) title += " · " + std::string(t("from a link"));
   if (attempts.is_shown(attempt)) title += " · " + std::string(t("on the screen"));
   return title;
@@ -135,9 +164,10 @@ void attempts_overlay(Workspace& workspace, AttemptsState& state, float width, f
     state.summaries.clear();  // the language may have changed
     ImGui::SetScrollY(0);
   }
-  draw::text_in(ImGui::GetWindowDrawList(), dialog.title, Type::title, palette().text,
-                t("My attempts"));
-  workspace.controls.add_text(OutlineRole::heading, t("My attempts"));
+  const std::string_view title =
+      workspace.attempts.reference().challenge ? t("My attempts") : t("My drawings");
+  draw::text_in(ImGui::GetWindowDrawList(), dialog.title, Type::title, palette().text, title);
+  workspace.controls.add_text(OutlineRole::heading, title);
   Column column(dialog.title.x, dialog.title.bottom() + px(2), dialog.title.w);
   const std::vector<Attempt>& listed = workspace.attempts.listed();
   column.paragraph(Type::body, palette().muted,

@@ -11,6 +11,7 @@
 #include "core/library/challenge/rules.h"
 #include "core/library/library.h"
 #include "core/scenario/json_reader.h"
+#include "ui/workspace/live.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
@@ -24,7 +25,7 @@ constexpr const char* unfinished_code_key = "unfinished_code";
 // Two teachers may choose the same id, but a corrected challenge should keep its attempts.
 std::string saved_name_of(const Scenario& reference) {
   const Scenario* built_in = find_scenario(reference.id);
-  if (built_in != nullptr && built_in->challenge) return reference.id;
+  if (!reference.challenge || (built_in != nullptr && built_in->challenge)) return reference.id;
   Hasher hasher;
   hasher.text(reference.id);
   hasher.text(reference.title);
@@ -32,21 +33,38 @@ std::string saved_name_of(const Scenario& reference) {
   return linked_challenge_prefix + format_hash(hasher.digest());
 }
 
-// Only the player's part counts, because the attempt may contain an older copy of the challenge.
-std::string attempt_identity(const Scenario& reference, const Scenario& attempt) {
+// The reference with the player's part of the attempt, which may contain an older copy of the rest.
+Scenario with_players_part(Scenario reference, const Scenario& attempt) {
+  if (!reference.challenge) {
+    reference.setup.nodes = attempt.setup.nodes;
+    reference.setup.script = attempt.setup.script;
+    return reference;
+  }
   const Challenge& played = *attempt.challenge;
-  const Scenario current =
-      reference.challenge->kind == ChallengeKind::interview
-          ? challenge::with_answer(reference, played.interview.answer)
-          : challenge::attempt_at(reference, attempt.setup, played.answered_impossible);
+  return reference.challenge->kind == ChallengeKind::interview
+             ? challenge::with_answer(reference, played.interview.answer)
+             : challenge::attempt_at(reference, attempt.setup, played.answered_impossible);
+}
+
+std::string attempt_identity(const Scenario& reference, const Scenario& attempt) {
   Hasher hasher;
-  hasher.text(write_scenario(current));
+  hasher.text(write_scenario(with_players_part(reference, attempt)));
   return format_hash(hasher.digest());
 }
 
-std::optional<ShareLink> decode_attempt(const std::string& link) {
+enum class AttemptSubject : std::uint8_t { challenge, drawing_board };
+
+AttemptSubject subject_of(const Scenario& reference) {
+  return reference.challenge ? AttemptSubject::challenge : AttemptSubject::drawing_board;
+}
+
+std::optional<ShareLink> decode_attempt(const std::string& link, AttemptSubject subject) {
   Result<ShareLink> decoded = decode_share_link(link);
-  if (!decoded || !decoded.value().scenario.challenge) return std::nullopt;
+  if (!decoded) return std::nullopt;
+  const Scenario& attempt = decoded.value().scenario;
+  const bool fits = subject == AttemptSubject::challenge ? static_cast<bool>(attempt.challenge)
+                                                         : library_board_of(attempt) != nullptr;
+  if (!fits) return std::nullopt;
   return std::move(decoded).value();
 }
 
@@ -173,7 +191,7 @@ void Attempts::refresh(Workspace& workspace) {
   for (const std::string& key : workspace.saved.attempt_keys(name_)) {
     const SavedAttempt& entry = workspace.saved.attempts.at(key);
     if (!decoded.contains(entry.link)) {
-      const std::optional<ShareLink> content = decode_attempt(entry.link);
+      const std::optional<ShareLink> content = decode_attempt(entry.link, subject_of(reference_));
       if (!content) continue;
       decoded[entry.link] = {.content = *content,
                              .identity = attempt_identity(reference_, content->scenario)};
@@ -249,6 +267,12 @@ void Attempts::save(Workspace& workspace, Attempt attempt, bool overwrites) {
   refresh(workspace);
 }
 
+const Scenario* library_board_of(const Scenario& drawing) {
+  if (!is_drawing_board(drawing)) return nullptr;
+  const Scenario* listed = find_scenario(drawing.id);
+  return listed != nullptr && is_drawing_board(*listed) ? listed : nullptr;
+}
+
 const SavedAttempt* latest_own_attempt(const SavedSession& saved, const std::string& challenge) {
   for (const std::string& key : saved.attempt_keys(challenge)) {
     const SavedAttempt& attempt = saved.attempts.at(key);
@@ -258,14 +282,16 @@ const SavedAttempt* latest_own_attempt(const SavedSession& saved, const std::str
 }
 
 std::optional<ShareLink> attempt_to_continue(Workspace& workspace, const Scenario& reference) {
-  if (!reference.challenge || workspace.embedded) return std::nullopt;
+  if (workspace.embedded || !(reference.challenge || is_drawing_board(reference)))
+    return std::nullopt;
   workspace.merge_progress_of_other_tabs();
   const SavedAttempt* latest = latest_own_attempt(workspace.saved, saved_name_of(reference));
   if (latest == nullptr) return std::nullopt;
   // A finished attack cannot be continued, but the player may want to improve a fix.
-  if (latest->is_accepted && reference.challenge->kind == ChallengeKind::break_it)
+  if (latest->is_accepted && reference.challenge &&
+      reference.challenge->kind == ChallengeKind::break_it)
     return std::nullopt;
-  return decode_attempt(latest->link);
+  return decode_attempt(latest->link, subject_of(reference));
 }
 
 std::vector<ShareLink> attempts_at_linked_challenges(const SavedSession& saved) {
@@ -280,7 +306,8 @@ std::vector<ShareLink> attempts_at_linked_challenges(const SavedSession& saved) 
       return !saved.attempts.at(key).is_shared;
     });
     for (const std::string& key : keys) {
-      std::optional<ShareLink> content = decode_attempt(saved.attempts.at(key).link);
+      std::optional<ShareLink> content =
+          decode_attempt(saved.attempts.at(key).link, AttemptSubject::challenge);
       if (!content) continue;
       latest.push_back(std::move(*content));
       break;

@@ -1,4 +1,5 @@
-// The player's attempts at one challenge or interview problem, in the saved session.
+// The player's attempts at one challenge or interview problem, in the saved session. The drawings
+// on a drawing board are attempts too.
 //
 // 1. An edit overwrites only the attempt that it was made on, and only if that attempt has not been
 //    accepted, and no other tab has changed it meanwhile. Otherwise the edit begins a new attempt.
@@ -42,6 +43,8 @@ class Attempts {
   // Shows a listed attempt. The next visit continues it, unless it is accepted or shared.
   void resume(Workspace& workspace, Attempt attempt);
   void start_over(Workspace& workspace);
+  // Leaves the shown attempt as it is saved, so that the next edit begins a new one.
+  void detach() { shown_.key.clear(); }
 
   void edit(Workspace& workspace, const ShareLink& content);
   // The shown attempt has passed, so no edit may overwrite it.
@@ -81,10 +84,13 @@ class Attempts {
   std::int64_t replacements_ = 0;
 };
 
+// The library's drawing board on which this scenario was drawn, or null.
+const Scenario* library_board_of(const Scenario& drawing);
+
 // Null if the player has no attempt at this challenge, or has started over since.
 const SavedAttempt* latest_own_attempt(const SavedSession& saved, const std::string& challenge);
 
-// The attempt that a visit of this scenario continues, if it is a challenge.
+// The attempt that a visit of this scenario continues, if it is a challenge or a drawing board.
 std::optional<ShareLink> attempt_to_continue(Workspace& workspace, const Scenario& reference);
 
 // The latest attempt at each challenge that is not built in.

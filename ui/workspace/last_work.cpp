@@ -4,66 +4,14 @@
 #include <utility>
 
 #include "core/library/library.h"
-#include "ui/workspace/live.h"
 #include "ui/workspace/work_file.h"
 #include "ui/workspace/workspace.h"
 
 namespace netsplit::ui {
-namespace {
-
-std::string drawing_key(const Scenario& board) { return board.id + "/drawing"; }
-
-// A drawing from a restored file has another key, and counts only if the user has made none here.
-const SavedAttempt* saved_drawing(const SavedSession& saved, const Scenario& board) {
-  const auto own = saved.attempts.find(drawing_key(board));
-  return own != saved.attempts.end() ? &own->second : latest_own_attempt(saved, board.id);
-}
-
-bool has_same_drawing(const Setup& one, const Setup& other) {
-  return one.nodes == other.nodes && one.script == other.script;
-}
-
-}  // namespace
 
 void Workspace::note_linked_run(const Scenario& linked) {
   const Result<ShareLink> last = decode_share_link(saved.work);
   linked_run_ = {document, screen->link(*this).scenario, last && last.value().scenario == linked};
-  note_opened_drawing(linked);
-}
-
-bool Workspace::continue_drawing(const Scenario& board) {
-  if (!is_drawing_board(board) || embedded) return false;
-  merge_progress_of_other_tabs();
-  const SavedAttempt* drawing = saved_drawing(saved, board);
-  if (drawing == nullptr || !open_link(std::string(drawing->link), ScreenKind::playground))
-    return false;
-  say_toast(phrase("Restored your last drawing."));
-  return true;
-}
-
-// Edits of somebody else's drawing must not replace the user's own.
-void Workspace::note_opened_drawing(const std::optional<Scenario>& linked) {
-  if (!is_drawing_board(scenario) || find_scenario(scenario.id) == nullptr) return;
-  merge_progress_of_other_tabs();
-  if (const SavedAttempt* drawing = saved_drawing(saved, scenario); drawing != nullptr && linked) {
-    const Result<ShareLink> own = decode_share_link(drawing->link);
-    if (!own || !has_same_drawing(own.value().scenario.setup, linked->setup)) return;
-  }
-  own_drawing_ = {document, screen->link(*this).scenario.setup};
-}
-
-void Workspace::save_drawing() {
-  if (!own_drawing_ || own_drawing_->document != document ||
-      screen->kind() != ScreenKind::playground)
-    return;
-  ShareLink drawing;
-  drawing.scenario = screen->link(*this).scenario;
-  if (has_same_drawing(drawing.scenario.setup, own_drawing_->setup)) return;
-  const Result<std::string> link = encode_share_link(drawing);
-  if (!link) return;
-  own_drawing_->setup = drawing.scenario.setup;
-  saved.attempts[drawing_key(scenario)] = {saved.next_revision(scenario.id), link.value()};
-  host.protect_storage();
 }
 
 bool Workspace::has_code_from_link() const {
@@ -100,7 +48,6 @@ void Workspace::keep() {
   if (!host.keep || embedded) return;
   note_finished_lesson();
   merge_progress_of_other_tabs();
-  save_drawing();
   const std::string last_work = stored_.work.value_or(saved.work);
   // Looking at somebody's link must not replace a run that the user has made.
   if (holds_own_run(last_work) && shows_unchanged_link()) {

@@ -26,7 +26,8 @@ struct SolvedChallenge {
   std::string link;
 };
 
-// One attempt at a challenge or an interview problem. attempts.h has the rules for changing it.
+// One attempt at a challenge or an interview problem, or a drawing. attempts.h has the rules for
+// changing it.
 struct SavedAttempt {
   // Every change takes a revision above all others of its challenge, so that tabs agree on the
   // latest version of an attempt, and on the latest attempt.

@@ -107,12 +107,13 @@ Status restore_work_file(Workspace& workspace, std::string_view text, std::strin
   const std::size_t attempt_count = count_saved_attempts(saved) - attempts_before;
   const std::size_t done_count = saved.done.size() - done_before;
   const std::array added{
-      plural(attempt_count, "{} attempt", "{} attempts"),
+      plural(attempt_count, "{} attempt or drawing", "{} attempts and drawings"),
       plural(static_cast<std::size_t>(design_count), "{} design", "{} designs"),
       plural(done_count, "{} finished lesson or goal", "{} finished lessons and goals")};
   Phrase report = phrase("Added to your work: {}.", {joined(added, ", ")});
   if (attempt_count == 0 && design_count == 0 && done_count == 0)
-    report = phrase("The file has no attempts, designs or finished lessons that you lack.");
+    report =
+        phrase("The file has no attempts, drawings, designs or finished lessons that you lack.");
   if (!host.restore_designs && !designs.empty())
     report = report + " " + phrase("Only the web app restores the designs in this file.");
   workspace.say_toast(report, Tone::good);

@@ -73,6 +73,10 @@ Status Workspace::start(const Scenario& what, Result<Timeline> started, const De
   show_run(what, std::move(started).value());
   document = opened;
   left_challenge.reset();
+  if (const Scenario* board = library_board_of(what)) {
+    attempts.begin(*this, *board);
+    attempts.open(what);
+  }
   addresses_of_run_.clear();
   set_speed(static_cast<double>(what.speed_ppm) / 1e6);
   seek_time(0);
@@ -135,12 +139,7 @@ Status Workspace::open_listed(std::string_view address, bool as_lesson) {
     return open_listed(copy, as_lesson);
   };
   if (defers_opening(again)) return Done{};
-  if (const auto latest = attempt_to_continue(*this, *found);
-      latest && start_challenge({latest->scenario, latest->cursor_us})) {
-    if (toast.message.empty()) say_toast(phrase("Restored your last attempt."));
-    return Done{};
-  }
-  if (continue_drawing(*found)) return Done{};
+  if (continue_attempt(*found)) return Done{};
   if (as_lesson && !found->lesson.empty())
     return start(*found, to::Lesson{page_in_address(address)});
   // The other experiment's lesson ends with the fix that this one's steps once showed.
@@ -159,8 +158,20 @@ Status Workspace::open_listed(std::string_view address, bool as_lesson) {
   const Status started = is_played ? start(*found, to::Playground{}) : start(*found);
   if (!started) return started;
   begin_playground(*this);
-  note_opened_drawing(std::nullopt);
   return Done{};
+}
+
+bool Workspace::continue_attempt(const Scenario& reference) {
+  const std::optional<ShareLink> latest = attempt_to_continue(*this, reference);
+  if (!latest) return false;
+  const Status started = reference.challenge
+                             ? start_challenge({latest->scenario, latest->cursor_us})
+                             : start(latest->scenario, to::Playground{});
+  if (started && toast.message.empty()) {
+    say_toast(reference.challenge ? phrase("Restored your last attempt.")
+                                  : phrase("Restored your last drawing."));
+  }
+  return started.ok();
 }
 
 Status Workspace::open_file(std::string_view text, std::string_view name) {

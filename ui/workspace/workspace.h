@@ -47,7 +47,7 @@ struct Workspace : RunDocument {
   std::optional<ScreenKind> run_screen;
   // The challenge that the open run came from, as the player left it.
   std::optional<to::Challenge> left_challenge;
-  Attempts attempts;  // at the challenge that was opened last
+  Attempts attempts;  // at the challenge or drawing board that was opened last
 
   // A link that has been opened, until the screen has restored its view or the user acts.
   struct Arrival {
@@ -169,10 +169,8 @@ struct Workspace : RunDocument {
 
   void note_linked_run(const Scenario& linked);
   bool shows_unchanged_link() const;
-  // Opens the user's drawing in place of this drawing board's example, if there is one.
-  bool continue_drawing(const Scenario& board);
-  void note_opened_drawing(const std::optional<Scenario>& linked);
-  void save_drawing();
+  // Opens the user's latest attempt at this challenge or drawing board, if there is one.
+  bool continue_attempt(const Scenario& reference);
   // Null unless the open document can still show what this address showed when it was left.
   const LeftRun* find_left_run(std::string_view address) const;
   void return_to(LeftRun left, std::size_t lesson_page);
@@ -201,14 +199,7 @@ struct Workspace : RunDocument {
     std::optional<std::string> work;  // none if the text cannot be read
   };
 
-  // The user's drawing as this window has last opened or saved it.
-  struct OwnDrawing {
-    std::uint64_t document = 0;
-    Setup setup;
-  };
-
   StoredSession stored_;
-  std::optional<OwnDrawing> own_drawing_;
   std::optional<LinkedRun> linked_run_;
   std::string plain_address_;  // `last_link` without the run's hash
   bool was_busy_ = false;

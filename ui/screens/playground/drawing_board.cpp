@@ -11,6 +11,7 @@
 #include "ui/panels/panels.h"
 #include "ui/screens/lesson/lesson_frame.h"
 #include "ui/screens/playground/event_pair.h"
+#include "ui/screens/playground/saved_drawings.h"
 #include "ui/text/translation.h"
 #include "ui/workspace/live.h"
 #include "ui/workspace/setup_edit.h"
@@ -179,6 +180,8 @@ void draw_board_panel(Workspace& workspace, const LessonPlaces& at) {
     column.paragraph(Type::body, palette().muted, hint);
     workspace.controls.add_text(OutlineRole::text, hint);
   }
+  column.skip(12);
+  draw_saved_drawings(workspace, column);
   end_scrolling_region(column.y());
 }
 
@@ -187,6 +190,8 @@ void draw_board_diagram(Workspace& workspace, DiagramEditor& diagram, Rect area)
   if (!workspace.is_picture) {
     const Zoom zoom(area.w < px(620) ? 1 : large_type);
     Column column(area.x + px(16), area.y + px(10), area.w - px(32));
+    if (shows_shared_drawing(workspace) && workspace.places.form == Form::narrow)
+      column.paragraph(Type::strong, palette().orange, t("Shared: this came from a link"));
     const std::string_view invitation =
         workspace.touch
             ? t("Drag from one line to another to send a message. Tap a line to add an event.")
@@ -234,6 +239,7 @@ void draw_stroke_buttons(Workspace& workspace, Column& column) {
 }
 
 void follow_drawing_board(Workspace& workspace) {
+  save_drawing(workspace);
   workspace.stop();
   const Setup& setup = workspace.session().setup();
   const Time end_us = std::min(setup.until_us, drawing_end_us(workspace.scenario, setup));

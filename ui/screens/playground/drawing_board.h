@@ -7,7 +7,7 @@
 
 namespace netsplit::ui {
 
-// Keeps the cursor at the end of the diagram. Call this once a frame.
+// Saves the diagram, and keeps the cursor at its end. Call this once a frame.
 void follow_drawing_board(Workspace& workspace);
 void draw_drawing_board(Workspace& workspace, DiagramEditor& diagram, const Rect& window);
 // What the page says about the selected events, or else about the clock, for screen readers.

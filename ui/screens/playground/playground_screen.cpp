@@ -14,6 +14,7 @@
 #include "ui/screens/playground/drawing_board.h"
 #include "ui/screens/playground/playground_figure.h"
 #include "ui/screens/playground/playground_panel.h"
+#include "ui/screens/playground/saved_drawings.h"
 #include "ui/screens/playground/storyline_figure.h"
 #include "ui/text/strings.h"
 #include "ui/text/translation.h"
@@ -241,6 +242,8 @@ std::optional<Status> PlaygroundScreen::command(Workspace& workspace, std::strin
     nudge_selected_event(workspace, name == "step" ? 1 : -1);
     return Done{};
   }
+  if (board_ && name == "challenge" && argument != "export")
+    return act_on_saved_drawings(workspace, argument);
   if (name == "lesson_restart")
     return restart_closing_stage(workspace, workspace.timeline->setup());
   if (exercise_ && (name == "suggestion" || (name == "next_move" && argument == "fault"))) {
