@@ -80,6 +80,17 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64|arm64")  # a fused multiply-add would
   add_compile_options(-ffp-contract=off)
 endif()
 
+# By itself, Clang would take the distribution's libstdc++, which may be older than that of the default compiler.
+if(NETSPLIT_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  execute_process(COMMAND c++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc OUTPUT_STRIP_TRAILING_WHITESPACE)
+  execute_process(COMMAND c++ -print-file-name=libstdc++.so OUTPUT_VARIABLE libstdcxx OUTPUT_STRIP_TRAILING_WHITESPACE)
+  file(REAL_PATH "${libstdcxx}" libstdcxx)
+  cmake_path(GET libgcc PARENT_PATH gcc_folder)
+  cmake_path(GET libstdcxx PARENT_PATH runtime_folder)
+  add_compile_options(--gcc-install-dir=${gcc_folder})
+  add_link_options(--gcc-install-dir=${gcc_folder} -L${runtime_folder} LINKER:-rpath,${runtime_folder})
+endif()
+
 if(NETSPLIT_SANITIZE)
   # A null pointer is caught when it is used; to check for it, and for alignment, at each use costs a quarter of the time.
   add_compile_options(-fsanitize=${NETSPLIT_SANITIZE} -fno-sanitize=null,alignment,object-size,vptr

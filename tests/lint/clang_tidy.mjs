@@ -19,6 +19,13 @@ function build_flags() {
   return [...new Set(commands.flatMap(({ command }) => command.match(flag) ?? []))].join(' ');
 }
 
+// By itself, Clang would take the distribution's libstdc++, which may be older than that of the build.
+function native_flags() {
+  if (process.platform !== 'linux') return '-std=c++23';
+  const gcc_folder = dirname(execFileSync('c++', ['-print-libgcc-file-name'], { encoding: 'utf8' }));
+  return `-std=c++23 "--gcc-install-dir=${gcc_folder}"`;
+}
+
 // A folder whose sources clang-tidy reads with these flags: it takes the one command there is for all of them.
 function prepare(name, flags) {
   const directory = resolve('build/lint', name);
@@ -73,9 +80,9 @@ export async function clang_tidy(files) {
   const lacks_headers = (file) => /\/(windows|sdl)\.cpp$/.test(file);  // CI has neither MinGW's headers nor SDL's
   const is_protocol = (file) => file.startsWith('core/protocols/');  // their LinkView is not that of a share link
   const native = files.filter((file) => !is_page(file) && !is_stand_in(file) && !lacks_headers(file));
-  add(native.filter(is_protocol), 'protocols', () => '-std=c++23');
-  add(native.filter((file) => !is_protocol(file)), 'native', () => '-std=c++23');
-  add(files.filter(is_stand_in), 'stand-ins', () => '-std=c++23');
+  add(native.filter(is_protocol), 'protocols', native_flags);
+  add(native.filter((file) => !is_protocol(file)), 'native', native_flags);
+  add(files.filter(is_stand_in), 'stand-ins', native_flags);
   add(files.filter(is_page), 'web', () => `-std=gnu++23 ${execFileSync('em++', ['--cflags'], { encoding: 'utf8' }).trim()}`);
 
   const findings = [];
