@@ -1,5 +1,6 @@
 // The program `netsplit`: which command is run, and what it says when the words are wrong.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cstdio>
 #include <sstream>
 
@@ -10,7 +11,6 @@
 #include "cli/shared/options.h"
 #include "cli/version.h"
 #include "core/base/error_text.h"
-#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/base/platform/platform.h"
 #include "core/library/library.h"
@@ -129,7 +129,7 @@ Result<std::vector<std::string>> words_to_parse(const CLI::App& app, int count, 
   const std::string command = count > 2 ? words[2] : "help";
   if (command == "help" || command.starts_with("-")) return std::vector<std::string>{"--help"};
   const std::vector<std::string> names = command_names(app);
-  if (!contains(names, command)) return Error{unknown_command(app, command)};
+  if (!std::ranges::contains(names, command)) return Error{unknown_command(app, command)};
   return std::vector<std::string>{"--help", command};  // CLI11 takes them in reverse order
 }
 

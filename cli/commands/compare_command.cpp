@@ -4,7 +4,6 @@
 #include "cli/commands/commands.h"
 #include "cli/output/line_wrap.h"
 #include "cli/shared/common.h"
-#include "core/base/lists.h"
 #include "core/report/compare.h"
 #include "core/report/run_report.h"
 #include "core/run/random_requests.h"
@@ -78,7 +77,7 @@ bool is_all_zero(const MeterRow& row) {
                      [](const auto& value) { return value.value_or(0) == 0; });
 }
 
-bool is_shared(const VerdictRow& row) { return !contains(row.states, nullptr); }
+bool is_shared(const VerdictRow& row) { return !std::ranges::contains(row.states, nullptr); }
 
 // These metrics describe successful operations, so they are undefined in a run that has none.
 bool is_undefined(const ComparisonTable& table, const MeterRow& row, std::size_t run) {
@@ -121,8 +120,9 @@ std::string metrics_text(const ComparisonTable& table) {
 
 std::string legend_of(const std::vector<std::vector<std::string>>& rows) {
   const auto has_cell = [&](const char* cell) {
-    return std::any_of(rows.begin(), rows.end(),
-                       [&](const std::vector<std::string>& row) { return contains(row, cell); });
+    return std::any_of(rows.begin(), rows.end(), [&](const std::vector<std::string>& row) {
+      return std::ranges::contains(row, cell);
+    });
   };
   std::string text = "\nA * marks each verdict or metric that differs.\n";
   if (has_cell("-")) text += "A - means that the protocol has no such property or metric.\n";

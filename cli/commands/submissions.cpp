@@ -7,7 +7,6 @@
 
 #include "cli/commands/submission_table.h"
 #include "cli/shared/common.h"
-#include "core/base/lists.h"
 #include "core/base/plain_text.h"
 #include "core/base/platform/files.h"
 #include "core/base/spelling.h"
@@ -37,9 +36,9 @@ Result<std::vector<Submission>> submissions_in_file(const std::filesystem::path&
                                                     const Scenario& reference) {
   const std::string path = file.string();
   const std::string extension = lower_case(file.extension().string());
-  if (contains(workbook_extensions, extension))
+  if (std::ranges::contains(workbook_extensions, extension))
     return Error{path + ": expected CSV; export the sheet as " + how_to_save_table};
-  if (contains(table_extensions, extension)) {
+  if (std::ranges::contains(table_extensions, extension)) {
     const Result<std::string> text = text_of_table(path);
     if (!text) return text.failure();
     return submissions_in_table(path, text.value(), reference);

@@ -1,10 +1,10 @@
 #include "cli/output/sweep_output.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 
 #include "cli/output/output_file.h"
-#include "core/base/lists.h"
 #include "core/base/platform/files.h"
 #include "core/run/code_identity.h"
 
@@ -27,7 +27,9 @@ bool is_outdated(const SweepFile& before, const SweepHeader& header, const check
 // The header of the same sweep when the protocol had the properties of `then` alone, and files did
 // not say how it behaved.
 SweepHeader before_others(SweepHeader header, const SweepHeader& then) {
-  const auto is_new = [&](const std::string& name) { return !contains(then.properties, name); };
+  const auto is_new = [&](const std::string& name) {
+    return !std::ranges::contains(then.properties, name);
+  };
   header.properties = then.properties;
   std::erase_if(header.sometimes, is_new);
   std::erase_if(header.judged, is_new);

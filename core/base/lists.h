@@ -1,15 +1,10 @@
-// Linear searches in short lists.
+// A linear search in a short list.
 #pragma once
 
 #include <algorithm>
 #include <string_view>
 
 namespace netsplit {
-
-template <class List, class Value>
-bool contains(const List& list, const Value& value) {
-  return std::find(list.begin(), list.end(), value) != list.end();
-}
 
 // The first element whose member `name` has this value, or null.
 template <class List>

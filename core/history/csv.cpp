@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/base/spelling.h"
 #include "core/history/edn.h"
@@ -122,7 +121,8 @@ std::vector<std::string> csv_header(std::string_view line, char& separator) {
       if (column == "function" || column == "op" || column == "operation") column = "f";
       if (column == "client") column = "process";
     }
-    if (!contains(columns, "process") || !contains(columns, "type") || !contains(columns, "f"))
+    if (!std::ranges::contains(columns, "process") || !std::ranges::contains(columns, "type") ||
+        !std::ranges::contains(columns, "f"))
       continue;
     separator = candidate;
     return columns;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/base/lists.h"
 #include "core/base/spelling.h"
 #include "core/history/csv.h"
 #include "core/history/edn.h"
@@ -41,7 +40,7 @@ std::optional<Format> format_of_maps(std::string_view text, bool& of_client) {
     if (keys.back() == "type") typed = is_type(lower_case(name_in(value.value())));
   }
   const bool cut = text.size() > looked_at_max && !(reader.more() && reader.peek() == '}');
-  const auto has = [&](std::string_view name) { return contains(keys, name); };
+  const auto has = [&](std::string_view name) { return std::ranges::contains(keys, name); };
   if (has("input") && has("clientid") && !has("process")) return Format::etcd;
   if (has("history") || (has("process") && has("type"))) return Format::maps;
   if (typed && has("value") && !has("f")) return Format::maps;

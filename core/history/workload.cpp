@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/lists.h"
 #include "core/base/spelling.h"
 
 namespace netsplit::check {
@@ -26,11 +25,11 @@ Span parts_of(const RecordedOperation& operation) {
 
 bool is_done_by_transactions(const Datum& function) {
   constexpr std::array<std::string_view, 5> known{"r", "w", "append", "read", "write"};
-  return function.is_name() && contains(known, lower_case(function.text));
+  return function.is_name() && std::ranges::contains(known, lower_case(function.text));
 }
 
 bool uses(const RecordedHistory& history, std::string_view function) {
-  return contains(history.functions, function);
+  return std::ranges::contains(history.functions, function);
 }
 
 // The first value that such an operation was answered, without its key.
@@ -130,8 +129,8 @@ std::string foreign_to_transactions(const Datum& value) {
 int direction_of_count(std::string_view function) {
   constexpr std::array<std::string_view, 4> up{"add", "inc", "incr", "increment"};
   constexpr std::array<std::string_view, 3> down{"dec", "decr", "decrement"};
-  if (contains(up, function)) return 1;
-  return contains(down, function) ? -1 : 0;
+  if (std::ranges::contains(up, function)) return 1;
+  return std::ranges::contains(down, function) ? -1 : 0;
 }
 
 bool values_name_keys(const RecordedHistory& history) {
@@ -147,7 +146,7 @@ bool values_name_keys(const RecordedHistory& history) {
     if (operation.begins_unseen) continue;
     constexpr std::array<std::string_view, 8> askers{"read",    "get",  "dequeue", "drain",
                                                      "acquire", "lock", "release", "unlock"};
-    if (contains(askers, function)) {
+    if (std::ranges::contains(askers, function)) {
       if (value.items[1].kind != Datum::Kind::nil) return false;
       asked_for_key = true;
     }

@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/history/history_phrases.h"
 #include "core/history/linearizability/explanation.h"
@@ -162,7 +161,7 @@ Phrase object_answer(const History& history, const std::vector<std::int32_t>& mi
       part.misfits.push_back(i);
   }
   Phrase text = check::named_by_line(history, number) + ".";
-  if (contains(part.misfits, number)) {
+  if (std::ranges::contains(part.misfits, number)) {
     part.order = order_of_appends(history, part.key, limits);
     for (const Phrase& sentence : check::explain(history, part, number)) text += " " + sentence;
     return text;
@@ -176,7 +175,7 @@ Phrase recorded_answer(const JudgedHistory& judged, std::size_t number) {
   const check::RecordedOperation& asked = judged.recorded.operations[number];
   Phrase text = check::named(judged.recorded, asked) + ".";
   for (const check::HistoryFinding& finding : judged.findings) {
-    if (!contains(finding.lines, asked.line)) continue;
+    if (!std::ranges::contains(finding.lines, asked.line)) continue;
     text += "\n" + phrase("This operation is part of the anomaly \"{}\", which is described below.",
                           {finding.name});
   }

@@ -1,7 +1,7 @@
 // The window's job that sweeps a range of seeds.
+#include <algorithm>
 #include <utility>
 
-#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/jobs/job_kinds.h"
 #include "core/report/sweep_report.h"
@@ -32,7 +32,7 @@ Result<SweptNames> swept_names(const Scenario& scenario) {
   SweptNames names{std::move(judged).value(), {}};
   const auto session = make_session(scenario.setup);
   for (const PropertyState& state : session.value()->properties()) {
-    const bool known = contains(names.judged, state.name);
+    const bool known = std::ranges::contains(names.judged, state.name);
     const bool is_ignored = !is_claimed(scenario, state.name) &&
                             expected_of(scenario, state.name) != PropertyStatus::violated;
     if (known || is_ignored || state.kind == PropertyKind::sometimes) continue;
@@ -66,7 +66,7 @@ Phrase expected_headline(const SweptNames& names, const SweepHeader& header,
   std::size_t most = 0;
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const auto& expected = names.expected;
-    const bool counts = contains(expected, header.properties[i]);
+    const bool counts = std::ranges::contains(expected, header.properties[i]);
     if (counts && (most == 0 || totals.violated[i] > totals.violated[most - 1])) most = i + 1;
   }
   return plural(
@@ -105,8 +105,9 @@ void describe_sweep(JobResult& result, const SweptNames& swept, const SweepDrive
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
     Phrase text = property_total_text(header, totals, i);
-    if (contains(swept.expected, name)) text += phrase(", as expected");
-    if (contains(header.unclaimed, name) && !contains(header.sometimes, name))
+    if (std::ranges::contains(swept.expected, name)) text += phrase(", as expected");
+    if (std::ranges::contains(header.unclaimed, name) &&
+        !std::ranges::contains(header.sometimes, name))
       text += phrase(", not claimed");
     result.coverage.push_back({supplied(words(name)), text});
   }

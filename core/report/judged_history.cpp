@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/base/error_text.h"
-#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/base/plain_text.h"
 #include "core/history/linearizability/explanation.h"
@@ -69,7 +68,7 @@ Status check_consistency(const std::string& consistency, bool transactions, bool
   std::vector<std::string> known;
   if (transactions) known = check::isolation_levels();
   if (delays) known = {"linearizable"};
-  if (contains(known, consistency)) return Done{};
+  if (std::ranges::contains(known, consistency)) return Done{};
   if (transactions && check::isolation_level_named(consistency)) return Done{};
   if (known.empty())
     return Error{"--consistency applies only to histories of transactions, sets and counters"};
@@ -145,7 +144,7 @@ Status judge_levels(JudgedHistory& judged, const check::RecordedHistory& recorde
   judged.model = history.value().lists ? "list-append" : "rw-register";
   judged.consistency =
       check::isolation_level_named(question.consistency).value_or("strict-serializable");
-  const bool valid = !contains(judgement.excluded, judged.consistency);
+  const bool valid = !std::ranges::contains(judgement.excluded, judged.consistency);
   judged.ruling = valid ? Ruling::linearizable : Ruling::not_linearizable;
   history.value().warnings.append_to(judged.warnings);
   judgement.warnings.append_to(judged.warnings);
@@ -206,7 +205,7 @@ std::optional<ObjectKind> object_of_model(const std::string& model) {
 }
 
 Status check_model(const std::string& model) {
-  if (model.empty() || contains(judged_models(), model)) return Done{};
+  if (model.empty() || std::ranges::contains(judged_models(), model)) return Done{};
   return Error{"--model " + model + ": there is no such model; " +
                expected_choices(model, judged_models())};
 }

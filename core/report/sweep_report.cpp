@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/base/hash.h"
-#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/report/disk_fault_caveat.h"
 #include "core/report/run_report.h"
@@ -53,8 +52,8 @@ bool is_expected_violation(const JudgedProperty* property) {
 // The number of seeds that fail because of this property.
 std::uint64_t failures_of(const SweepHeader& header, const SweepTotals& totals, std::size_t index) {
   const std::string& name = header.properties[index];
-  if (!contains(header.judged, name)) return 0;
-  const bool needs_model = contains(header.modelled, name);
+  if (!std::ranges::contains(header.judged, name)) return 0;
+  const bool needs_model = std::ranges::contains(header.modelled, name);
   return totals.violated[index] - (needs_model ? totals.violated_outside[index] : 0);
 }
 
@@ -71,7 +70,8 @@ std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
   bool is_violated_outside = false;
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     if (failures_of(header, totals, i) > 0) failed.push_back(header.properties[i]);
-    if (totals.violated_outside[i] > 0 && contains(header.modelled, header.properties[i]))
+    if (totals.violated_outside[i] > 0 &&
+        std::ranges::contains(header.modelled, header.properties[i]))
       is_violated_outside = true;
   }
   if (totals.failing > 0) {
@@ -103,18 +103,19 @@ std::string sweep_result(const SweepHeader& header, const SweepTotals& totals,
 std::string swept_property_text(const SweepHeader& header, const SweepTotals& totals,
                                 std::size_t index, const JudgedProperty* described) {
   const std::string& name = header.properties[index];
-  const bool is_reachability = contains(header.sometimes, name);
+  const bool is_reachability = std::ranges::contains(header.sometimes, name);
   const bool only_outside =
-      contains(header.judged, name) && failures_of(header, totals, index) == 0;
+      std::ranges::contains(header.judged, name) && failures_of(header, totals, index) == 0;
   const bool is_untested = only_outside && (totals.outside == totals.runs || totals.undecided > 0);
   std::string text = (is_reachability || is_untested ? "? " : only_outside ? "✓ " : "✗ ") + name;
   if (described != nullptr) text += " (" + kind_phrase(described->state.kind).english() + ")";
   text += ": " + property_total_text(header, totals, index).english();
-  if (!is_reachability && !contains(header.judged, name)) {
+  if (!is_reachability && !std::ranges::contains(header.judged, name)) {
     if (is_expected_violation(described)) {
       text += ", as expected";
     } else {
-      text += contains(header.unclaimed, name) ? " (not claimed)" : " (not required to hold)";
+      text += std::ranges::contains(header.unclaimed, name) ? " (not claimed)"
+                                                            : " (not required to hold)";
     }
   }
   return text + "\n" + (described ? description_line(name, described->state.sentence) : "");
@@ -155,9 +156,10 @@ Phrase why_undecided(const SweepHeader& header, const SweepTotals& totals) {
   bool any_judged = false;
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
-    if (name == "no_fault" || contains(header.unclaimed, name)) continue;
-    if (!contains(header.sometimes, name)) {
-      any_judged = any_judged || contains(header.judged, name) || totals.violated[i] > 0;
+    if (name == "no_fault" || std::ranges::contains(header.unclaimed, name)) continue;
+    if (!std::ranges::contains(header.sometimes, name)) {
+      any_judged =
+          any_judged || std::ranges::contains(header.judged, name) || totals.violated[i] > 0;
     } else if (!header.unclaimed.empty()) {
       // The scenario lists its claims, and this is one of them.
       if (totals.violated[i] == totals.runs) return phrase("no seed reached {}", {supplied(name)});
@@ -176,10 +178,10 @@ Phrase property_total_text(const SweepHeader& header, const SweepTotals& totals,
                            std::size_t property) {
   const std::string& name = header.properties[property];
   const std::uint64_t all = totals.violated[property];
-  if (contains(header.sometimes, name))
+  if (std::ranges::contains(header.sometimes, name))
     return phrase("reached in {}", {share_of_seeds(totals.runs - all, totals.runs)});
   const std::uint64_t outside = totals.violated_outside[property];
-  if (outside == 0 || !contains(header.modelled, name))
+  if (outside == 0 || !std::ranges::contains(header.modelled, name))
     return phrase("violated in {}", {share_of_seeds(all, totals.runs)});
   if (totals.outside == totals.runs) {
     return phrase("violated in {} (no seed is inside the fault model)",
@@ -238,7 +240,7 @@ std::string totals_text(const SweepHeader& header, const SweepTotals& totals,
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
     const JudgedProperty* property = find_described(described, name);
-    if (contains(header.sometimes, name) && totals.violated[i] < totals.runs) {
+    if (std::ranges::contains(header.sometimes, name) && totals.violated[i] < totals.runs) {
       reached.push_back(name + " (" + counted(totals.runs - totals.violated[i], "seed", "seeds") +
                         ")");
     } else if (totals.violated[i] > 0) {
@@ -317,9 +319,9 @@ std::string sweep_json(const SweepHeader& header, const SweepTotals& totals,
     const std::string& name = header.properties[i];
     Json one = Json::object();
     one["name"] = name;
-    one["judged"] = contains(header.judged, name);
-    if (contains(header.unclaimed, name)) one["claimed"] = false;
-    if (contains(header.sometimes, name)) {
+    one["judged"] = std::ranges::contains(header.judged, name);
+    if (std::ranges::contains(header.unclaimed, name)) one["claimed"] = false;
+    if (std::ranges::contains(header.sometimes, name)) {
       one["seen"] = totals.runs - totals.violated[i];
     } else {
       one["violated"] = totals.violated[i];

@@ -6,7 +6,6 @@
 
 #include "core/base/assert.h"
 #include "core/base/error_text.h"
-#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/base/node_semantics.h"
 #include "core/programs/recording/recording.h"
@@ -72,7 +71,7 @@ constexpr std::int64_t memory_shares = 3;  // the fuzzer and the two model check
 bool is_requested(const Scenario& scenario, const VerifyRequest& request,
                   const PropertyState& state) {
   return request.properties.empty() ? is_verified_by_default(scenario, state)
-                                    : contains(request.properties, state.name);
+                                    : std::ranges::contains(request.properties, state.name);
 }
 
 Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scenario,
@@ -94,7 +93,8 @@ Result<std::vector<VerifiedProperty>> properties_to_verify(const Scenario& scena
     property.is_violation_expected = expected_of(scenario, state.name) == PropertyStatus::violated;
   }
   for (const std::string& name : request.properties) {
-    if (!contains(known, name)) return Error{unknown_name(phrase("property"), name, known)};
+    if (!std::ranges::contains(known, name))
+      return Error{unknown_name(phrase("property"), name, known)};
   }
   for (const PropertyState& state : initial.value()->properties()) {
     if (is_requested(scenario, request, state)) return properties;
@@ -630,7 +630,7 @@ class Verifier {
     report_.handlers_not_run = fuzz::handlers_not_in(coverage, initial.protocol());
     for (std::size_t i = 0; i < initial.properties().size(); ++i) {
       const std::string_view name = initial.properties()[i].name;
-      if (contains(report_.random.not_reached, name) &&
+      if (std::ranges::contains(report_.random.not_reached, name) &&
           single_faults_->tally().properties[i].runs == 0)
         report_.not_reached.emplace_back(name);
     }
@@ -707,7 +707,8 @@ Result<VerifyReport> verify_as_in_node(Scenario scenario, const VerifyRequest& r
 bool is_verified_by_default(const Scenario& scenario, const PropertyState& state) {
   const std::optional<PropertyStatus> expected = expected_of(scenario, state.name);
   if (state.kind == PropertyKind::sometimes)
-    return contains(scenario.claims, state.name) && expected != PropertyStatus::violated;
+    return std::ranges::contains(scenario.claims, state.name) &&
+           expected != PropertyStatus::violated;
   return is_claimed(scenario, state.name) && expected != PropertyStatus::open;
 }
 

@@ -43,7 +43,7 @@ bool includes(const Proof& proof, const Counterexample& counterexample,
               const check::FaultRules& rules, const Setup& own) {
   const Setup& run = counterexample.found.scenario.setup;
   const auto is_omitted = [&](const Input& entry) {
-    return entry.at_us <= run.until_us && !contains(run.script, entry);
+    return entry.at_us <= run.until_us && !std::ranges::contains(run.script, entry);
   };
   if (std::any_of(own.script.begin(), own.script.end(), is_omitted)) return false;
   if (proof.is_complete()) return true;

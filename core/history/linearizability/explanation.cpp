@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "core/base/lists.h"
 #include "core/base/names.h"
 #include "core/history/history_phrases.h"
 #include "core/history/linearizability/object_names.h"
@@ -90,7 +89,7 @@ std::vector<std::int64_t> Explainer::possible_values() const {
   for (const std::int32_t i : members_) {
     HistoryOperation one = operation(i);
     const bool earlier_misfit =
-        i != misfit_ && contains(part_.misfits, i) && one.completed <= asked.completed;
+        i != misfit_ && std::ranges::contains(part_.misfits, i) && one.completed <= asked.completed;
     if (one.outcome == Outcome::failed || one.invoked > asked.completed || earlier_misfit) continue;
     const bool replaced = happened(one) && one.completed < last_begin;
     if (i != misfit_ && !replaced && (one.verb == Verb::write || one.verb == Verb::cas) &&
@@ -162,7 +161,7 @@ Phrase Explainer::why_not(std::int64_t wanted) const {
       continue;
     if (one.verb == Verb::write && one.argument != wanted) replaced_by = i;
     if (one.verb == Verb::read && one.result != wanted && one.result != unsaid && !one.is_error() &&
-        !contains(part_.misfits, i))
+        !std::ranges::contains(part_.misfits, i))
       seen_by = i;
   }
   if (replaced_by < 0 && seen_by < 0) return {};

@@ -4,8 +4,6 @@
 #include <iterator>
 #include <set>
 
-#include "core/base/lists.h"
-
 namespace netsplit::check {
 namespace {
 
@@ -117,7 +115,7 @@ std::optional<std::string> isolation_level_named(std::string_view name) {
   for (const Alias& alias : aliases) {
     if (alias.name == name) return std::string(alias.level);
   }
-  if (contains(isolation_levels(), name)) return std::string(name);
+  if (std::ranges::contains(isolation_levels(), name)) return std::string(name);
   return std::nullopt;
 }
 
@@ -139,11 +137,12 @@ std::vector<std::string> excluded_levels(const std::vector<std::string>& anomali
   for (const Level& level : levels()) {
     const bool directly =
         std::any_of(anomalies.begin(), anomalies.end(), [&](const std::string& anomaly) {
-          return contains(level.forbids, anomaly) || contains(level.forbids, also(anomaly));
+          return std::ranges::contains(level.forbids, anomaly) ||
+                 std::ranges::contains(level.forbids, also(anomaly));
         });
     const bool by_weaker =
         std::any_of(level.implies.begin(), level.implies.end(),
-                    [&](const auto& weaker) { return contains(excluded, weaker); });
+                    [&](const auto& weaker) { return std::ranges::contains(excluded, weaker); });
     if (directly || by_weaker) excluded.emplace_back(level.name);
   }
   return excluded;
@@ -153,11 +152,11 @@ std::vector<std::string> weakest_levels(const std::vector<std::string>& some) {
   std::vector<std::string> weakest;
   std::set<std::string> above;  // above one of them
   for (const Level& level : levels()) {
-    const bool covered =
-        std::any_of(level.implies.begin(), level.implies.end(),
-                    [&](const auto& w) { return contains(some, w) || above.count(w) > 0; });
+    const bool covered = std::any_of(
+        level.implies.begin(), level.implies.end(),
+        [&](const auto& w) { return std::ranges::contains(some, w) || above.count(w) > 0; });
     if (covered) above.insert(level.name);
-    if (!covered && contains(some, level.name)) weakest.emplace_back(level.name);
+    if (!covered && std::ranges::contains(some, level.name)) weakest.emplace_back(level.name);
   }
   return weakest;
 }

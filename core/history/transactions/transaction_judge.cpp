@@ -278,7 +278,7 @@ Result<TransactionJudgement> judge_transactions(const TransactionHistory& histor
        {std::pair("read-atomic", &find_fractured_read),
         std::pair("strong-snapshot-isolation", &find_version_conflict)}) {
     const std::vector<std::string> excluded = excluded_levels(names);
-    if (contains(excluded, level)) continue;
+    if (std::ranges::contains(excluded, level)) continue;
     if (std::optional<HistoryFinding> finding = find(history, writes)) {
       names.push_back(finding->name);
       judgement.anomalies.push_back(std::move(*finding));

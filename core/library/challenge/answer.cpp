@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "core/base/error_text.h"
-#include "core/base/lists.h"
 #include "core/library/challenge/interview_mistakes.h"
 #include "core/scenario/registry.h"
 #include "core/scenario/script_file.h"
@@ -220,7 +219,7 @@ std::optional<Error> undefined_name(const Scenario& reference) {
   const auto check = [&](const std::string& place, const std::vector<std::string>& names,
                          const std::vector<std::string>& known) {
     for (const std::string& name : names) {
-      if (error || contains(known, name)) continue;
+      if (error || std::ranges::contains(known, name)) continue;
       // A step without options has one with an empty id, which is nothing to suggest.
       std::vector<std::string> suggested = known;
       std::erase_if(suggested, [](const std::string& one) { return one.ends_with(':'); });

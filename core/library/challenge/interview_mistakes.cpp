@@ -4,7 +4,6 @@
 #include <map>
 
 #include "core/base/error_text.h"
-#include "core/base/lists.h"
 
 namespace netsplit::challenge {
 namespace {
@@ -21,7 +20,7 @@ struct StepChoice {
 std::vector<StepChoice> choices_in_lane(const Interview& problem, const std::string& lane) {
   std::vector<StepChoice> choices;
   for (const InterviewStep& step : problem.steps) {
-    if (!contains(step.lanes, lane)) continue;
+    if (!std::ranges::contains(step.lanes, lane)) continue;
     for (const StepOption& option : step.options) choices.push_back({&step, &option});
   }
   return choices;
@@ -31,8 +30,8 @@ std::vector<StepChoice> choices_in_lane(const Interview& problem, const std::str
 bool is_prerequisite(const StepChoice& earlier, const StepChoice& later) {
   if (!later.step->closes.empty())
     return earlier.step->id == later.step->closes && !earlier.option->close.empty();
-  return contains(later.option->after, earlier.step->id) ||
-         contains(later.option->after, earlier.name());
+  return std::ranges::contains(later.option->after, earlier.step->id) ||
+         std::ranges::contains(later.option->after, earlier.name());
 }
 
 // The choices whose prerequisites can be placed before them. A lane has each step only once, so one
@@ -46,7 +45,7 @@ std::vector<StepChoice> placeable_choices(const std::vector<StepChoice>& offered
       const auto enables = [&](const StepChoice& earlier) {
         return earlier.step != choice.step && is_prerequisite(earlier, choice);
       };
-      if (contains(placeable, choice)) continue;
+      if (std::ranges::contains(placeable, choice)) continue;
       if (!is_free && std::none_of(placeable.begin(), placeable.end(), enables)) continue;
       placeable.push_back(choice);
       has_grown = true;
@@ -70,7 +69,7 @@ std::string why_not_placeable(const StepChoice& first, const std::vector<StepCho
     chain += " after " + in_quotes(next->name());
     if (next->step == first.step)
       return "\"after\" forms a cycle, so none of these steps can come first: " + chain;
-    if (contains(path, *next)) return {};
+    if (std::ranges::contains(path, *next)) return {};
     path.push_back(*next);
   }
   if (path.size() > 1) return {};
@@ -85,7 +84,7 @@ std::string why_not_placeable(const StepChoice& first, const std::vector<StepCho
 std::string mistake_in_lane(const Interview& problem, const StepChoice& choice,
                             const std::string& lane) {
   const std::vector<StepChoice> offered = choices_in_lane(problem, lane);
-  if (!contains(placeable_choices(offered), choice))
+  if (!std::ranges::contains(placeable_choices(offered), choice))
     return why_not_placeable(choice, offered, lane);
   const auto closes_it = [&](const StepChoice& other) {
     return other.step->closes == choice.step->id;

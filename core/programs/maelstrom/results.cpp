@@ -80,7 +80,7 @@ Anomaly& add_anomaly(Results& results, Anomaly::Check check, std::string name,
 }
 
 void Results::warn(const std::string& warning) {
-  if (!contains(warnings, warning)) warnings.push_back(warning);
+  if (!std::ranges::contains(warnings, warning)) warnings.push_back(warning);
 }
 
 const Anomaly* Results::find(const std::string& name) const { return find_named(anomalies, name); }

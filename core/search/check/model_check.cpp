@@ -1,6 +1,7 @@
 #include "core/search/check/model_check.h"
 
-#include "core/base/lists.h"
+#include <algorithm>
+
 #include "core/run/faulty_property.h"
 #include "core/sim/activity/recovery.h"
 
@@ -11,8 +12,8 @@ bool ModelCheck::may_recover(const Session& run, std::size_t property) const {
   if (state.kind != PropertyKind::finally || state.standing != PropertyStatus::violated)
     return false;
   // A scenario that expects a violation refers to its own end.
-  if (contains(options_.expected_violations, state.name) &&
-      !contains(options_.hold_in_time, state.name))
+  if (std::ranges::contains(options_.expected_violations, state.name) &&
+      !std::ranges::contains(options_.hold_in_time, state.name))
     return false;
   const SearchControl control = control_.with_grace_period();
   const std::unique_ptr<Session> continued = run.clone();

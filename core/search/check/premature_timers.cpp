@@ -5,8 +5,6 @@
 #include <set>
 #include <span>
 
-#include "core/base/lists.h"
-
 namespace netsplit::check {
 namespace {
 
@@ -27,7 +25,8 @@ std::map<FairGraph::StateId, TimerAge> ages_of(const FairGraph& graph, const Loo
   for (const FairGraph::EdgeId id : edges) {
     const FairGraph::Edge& edge = graph.edge(id);
     TimerAge& source = ages[edge.source];
-    if (!contains(graph.obligations(edge.source), timer) || contains(graph.fulfilled(id), timer))
+    if (!std::ranges::contains(graph.obligations(edge.source), timer) ||
+        std::ranges::contains(graph.fulfilled(id), timer))
       continue;
     source.successors.push_back(edge.target);
     ++ages[edge.target].unvisited_edges;

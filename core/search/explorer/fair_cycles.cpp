@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "core/base/assert.h"
-#include "core/base/lists.h"
 
 namespace netsplit::check {
 
@@ -55,8 +54,8 @@ std::vector<Key> unmet_obligations(const FairGraph& graph, std::span<const EdgeI
   std::vector<Key> unmet(first.begin(), first.end());
   for (const EdgeId id : edges) {
     std::erase_if(unmet, [&](Key key) {
-      return contains(graph.fulfilled(id), key) ||
-             !contains(graph.obligations(graph.edge(id).source), key);
+      return std::ranges::contains(graph.fulfilled(id), key) ||
+             !std::ranges::contains(graph.obligations(graph.edge(id).source), key);
     });
   }
   return unmet;
@@ -143,7 +142,7 @@ class CycleFinder {
       const StateId state = graph_.edge(inner).source;
       for (EdgeId id = graph_.first_edge(state); id < graph_.first_edge(state + 1); ++id) {
         for (const Key key : graph_.fulfilled(id)) {
-          if (contains(obligations, key)) return true;
+          if (std::ranges::contains(obligations, key)) return true;
         }
       }
     }
@@ -240,8 +239,8 @@ class CycleFinder {
       if (unmet.empty() && missing.empty()) return closed;
       walk_to(walk, end, [&](EdgeId id) {
         if (unmet.empty()) return graph_.edge(id).outcome == missing.begin()->second;
-        return contains(graph_.fulfilled(id), unmet.front()) ||
-               !contains(graph_.obligations(graph_.edge(id).target), unmet.front());
+        return std::ranges::contains(graph_.fulfilled(id), unmet.front()) ||
+               !std::ranges::contains(graph_.obligations(graph_.edge(id).target), unmet.front());
       });
     }
   }

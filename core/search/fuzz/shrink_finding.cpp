@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/lists.h"
 #include "core/run/faulty_property.h"
 #include "core/sim/activity/activity.h"
 #include "core/sim/activity/recovery.h"
@@ -139,8 +138,9 @@ bool tidy_finding(check::Shrinker& shrinker, const Setup& own, const check::Faul
     const auto is_missing = [&](const Input& entry) {
       const bool may_go =
           entry.action == Action::request && shrinker.kind() == PropertyKind::always;
-      return !may_go && entry.at_us <= candidate.until_us && !contains(candidate.script, entry) &&
-             contains(found.script, entry);
+      return !may_go && entry.at_us <= candidate.until_us &&
+             !std::ranges::contains(candidate.script, entry) &&
+             std::ranges::contains(found.script, entry);
     };
     return (has_links_of(own) || has_links_of(found)) &&
            std::none_of(own.script.begin(), own.script.end(), is_missing) &&

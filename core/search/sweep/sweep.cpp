@@ -1,5 +1,7 @@
 #include "core/search/sweep/sweep.h"
 
+#include <algorithm>
+
 #include "core/base/error_text.h"
 #include "core/base/hash.h"
 #include "core/base/lists.h"
@@ -40,7 +42,7 @@ Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertySt
   std::vector<SweptProperty> properties;
   std::vector<std::string> known;
   for (const PropertyState& state : states) {
-    const bool named = contains(judged, state.name);
+    const bool named = std::ranges::contains(judged, state.name);
     if (named && !is_judged_in_each_run(state.kind)) {
       return Error{
           phrase("\"{}\" is a reachability property, which a single run cannot violate; choose a "
@@ -52,7 +54,7 @@ Result<std::vector<SweptProperty>> swept_properties(const std::vector<PropertySt
     known.emplace_back(state.name);
   }
   for (const std::string& name : judged) {
-    if (contains(known, name)) continue;
+    if (std::ranges::contains(known, name)) continue;
     return Error{unknown_name(phrase("property"), name, known)};
   }
   return properties;
@@ -95,7 +97,7 @@ std::optional<Sweep> Sweep::told_by(const std::vector<std::string>& properties,
     const SweptProperty* found = find_named(properties_, name);
     if (found == nullptr) return std::nullopt;
     told.properties_.push_back(*found);
-    told.properties_.back().judged = contains(judged, name);
+    told.properties_.back().judged = std::ranges::contains(judged, name);
   }
   return told;
 }

@@ -111,8 +111,8 @@ PathAdmission admission_of(const CheckPlan& plan, const check::CheckedProperty& 
 // A scenario that expects the violation has asked for a counterexample with any delay.
 bool needs_timed_confirmation(const CheckPlan& plan, const check::CheckedProperty& property) {
   return admission_of(plan, property).has_doubtful_delay &&
-         !contains(plan.options.expected_violations, property.name) &&
-         !contains(plan.options.hold_in_time, property.name);
+         !std::ranges::contains(plan.options.expected_violations, property.name) &&
+         !std::ranges::contains(plan.options.hold_in_time, property.name);
 }
 
 // The timed check applies the whole model. Its violations take the place of the untimed check's

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "core/base/assert.h"
-#include "core/base/lists.h"
 #include "core/verify/drivers/headless_run.h"
 #include "core/verify/findings/found_scenario.h"
 
@@ -25,8 +24,8 @@ std::vector<std::string> unjudged_violated(const SweepHeader& header, const Swee
   std::vector<std::string> names;
   for (std::size_t i = 0; i < header.properties.size(); ++i) {
     const std::string& name = header.properties[i];
-    if (totals.violated[i] > 0 && !contains(header.judged, name) &&
-        !contains(header.sometimes, name))
+    if (totals.violated[i] > 0 && !std::ranges::contains(header.judged, name) &&
+        !std::ranges::contains(header.sometimes, name))
       names.push_back(name);
   }
   return names;
@@ -148,7 +147,7 @@ bool SweepDriver::is_expected(const check::FailingSeed& failing) const {
   const std::vector<std::string>& expected = expected_names_;
   return std::all_of(failing.violations.begin(), failing.violations.end(), [&](const auto& one) {
     const std::string& name = plan_.header.properties[static_cast<std::size_t>(one.property)];
-    return contains(expected, name);
+    return std::ranges::contains(expected, name);
   });
 }
 

@@ -8,7 +8,6 @@
 #include <tuple>
 #include <utility>
 
-#include "core/base/lists.h"
 #include "core/run/fault_end.h"
 #include "core/run/faults/fault_entries.h"
 #include "core/run/faults/fault_rules.h"
@@ -95,7 +94,7 @@ bool prescribes_event(const Input& entry) {
 
 bool entry_names_node(const Input& entry, NodeId node) {
   return std::any_of(entry.groups.begin(), entry.groups.end(),
-                     [&](const auto& group) { return contains(group, node); });
+                     [&](const auto& group) { return std::ranges::contains(group, node); });
 }
 
 std::optional<Input> end_of_outage(const Input& fault) {
@@ -286,7 +285,8 @@ bool is_injected_entry(Input entry, const Setup& own) {
 
 bool prescribes_steps(const Setup& run, const Setup& own) {
   return std::any_of(run.script.begin(), run.script.end(), [&](const Input& entry) {
-    return (prescribes_event(entry) || !entry.choices.empty()) && !contains(own.script, entry);
+    return (prescribes_event(entry) || !entry.choices.empty()) &&
+           !std::ranges::contains(own.script, entry);
   });
 }
 
@@ -295,7 +295,7 @@ Setup without_prescribed_steps(Setup run, const Setup& own) {
     return prescribes_event(entry) && is_injected_entry(entry, own);
   });
   for (Input& entry : run.script) {
-    if (contains(own.script, entry)) continue;
+    if (std::ranges::contains(own.script, entry)) continue;
     entry.after_step = -1;
     entry.choices.clear();
     if (entry.action == Action::request) entry.ppm = 0;  // it is no longer immediate

@@ -4,7 +4,6 @@
 #include <iterator>
 #include <utility>
 
-#include "core/base/lists.h"
 #include "core/scenario/registry.h"
 #include "core/search/fuzz/long_run.h"
 #include "core/sim/activity/recovery.h"
@@ -50,7 +49,8 @@ std::vector<std::string> with_error_property(std::vector<std::string> properties
 template <class Search>
 void keep_only(const std::vector<std::string>& properties, const Session& run, Search& search) {
   for (const PropertyState& state : run.properties()) {
-    if (state.name != "no_fault" && !contains(properties, state.name)) search.exclude(state.name);
+    if (state.name != "no_fault" && !std::ranges::contains(properties, state.name))
+      search.exclude(state.name);
   }
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/lists.h"
 #include "core/scenario/lessons/highlights.h"
 #include "ui/workspace/scene.h"
 
@@ -30,7 +29,8 @@ LessonFocus::LessonFocus(const Scene& scene) {
 }
 
 void LessonFocus::add_link(NodeId a, NodeId b) {
-  if (a != nobody && b != nobody && !contains(links_, std::pair{a, b})) links_.emplace_back(a, b);
+  if (a != nobody && b != nobody && !std::ranges::contains(links_, std::pair{a, b}))
+    links_.emplace_back(a, b);
 }
 
 // The step that last sent this type counts too, so the picture holds still after a delivery.
@@ -59,24 +59,27 @@ void LessonFocus::add_messages(const Scene& scene, const Highlight& highlight, s
 }
 
 bool LessonFocus::dims(NodeId node) const {
-  if ((nodes_.empty() && links_.empty()) || contains(nodes_, node)) return false;
+  if ((nodes_.empty() && links_.empty()) || std::ranges::contains(nodes_, node)) return false;
   return std::none_of(links_.begin(), links_.end(),
                       [&](const auto& link) { return link.first == node || link.second == node; });
 }
 
 bool LessonFocus::dims(NodeId a, NodeId b) const {
   if (nodes_.empty() && links_.empty()) return false;
-  return !contains(links_, std::pair{a, b}) && !contains(links_, std::pair{b, a}) &&
-         !(contains(nodes_, a) && contains(nodes_, b));
+  return !std::ranges::contains(links_, std::pair{a, b}) &&
+         !std::ranges::contains(links_, std::pair{b, a}) &&
+         !(std::ranges::contains(nodes_, a) && std::ranges::contains(nodes_, b));
 }
 
 bool LessonFocus::dims(NodeId from, NodeId to, std::uint16_t kind) const {
   if (!directions_.empty()) {
-    return !contains(kinds_, kind) || !(contains(directions_, std::pair{from, to}) ||
-                                        contains(directions_, std::pair{from, nobody}) ||
-                                        contains(directions_, std::pair{nobody, to}));
+    return !std::ranges::contains(kinds_, kind) ||
+           !(std::ranges::contains(directions_, std::pair{from, to}) ||
+             std::ranges::contains(directions_, std::pair{from, nobody}) ||
+             std::ranges::contains(directions_, std::pair{nobody, to}));
   }
-  return !contains(kinds_, kind) && !contains(nodes_, from) && dims(from, to);
+  return !std::ranges::contains(kinds_, kind) && !std::ranges::contains(nodes_, from) &&
+         dims(from, to);
 }
 
 }  // namespace netsplit::ui
