@@ -69,7 +69,9 @@ std::strong_ordering order(const PackedTree& a, const PackedTree& b) {
 }
 
 void put_in_order(PackedTree& tree) {
-  const auto before = [](const PackedTree& a, const PackedTree& b) { return order(a, b) < 0; };
+  const auto before = [](const PackedTree& a, const PackedTree& b) {
+    return std::is_lt(order(a, b));
+  };
   auto& parts = tree.parts;
   for (PackedTree& part : parts) put_in_order(part);
   if (tree.kind == PackedKind::set) {
