@@ -28,9 +28,16 @@ else()
   endif()
 endif()
 add_executable(netsplit-bench EXCLUDE_FROM_ALL ${bench_sources})
-set_target_properties(netsplit-bench PROPERTIES UNITY_BUILD OFF)  # what is measured is compiled alone
 if(CMAKE_BUILD_TYPE STREQUAL "Debug")  # CI checks only that it builds
   target_compile_options(netsplit-bench PRIVATE -O0)
+  foreach(source IN LISTS bench_sources)  # the window and the protocols each have a type LinkView
+    file(STRINGS ${source} window_headers REGEX "^#include \"(tests/)?ui/")
+    if(window_headers)
+      set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    endif()
+  endforeach()
+else()  # what is measured is compiled alone
+  set_target_properties(netsplit-bench PROPERTIES UNITY_BUILD OFF)
 endif()
 target_link_libraries(netsplit-bench PRIVATE netsplit_ui netsplit_script netsplit_json benchmark::benchmark)
 if(NOT EMSCRIPTEN)

@@ -128,7 +128,7 @@ void explored(benchmark::State& state, std::string_view id, const check::Executo
   state.SetItemsProcessed(static_cast<std::int64_t>(states));
 }
 
-[[maybe_unused]] const bool added = [] {
+[[maybe_unused]] const bool has_check_benchmarks = [] {
   const auto add = [](const std::string& name, auto run) {
     return benchmark::RegisterBenchmark(name.c_str(), run)
         ->Iterations(1)

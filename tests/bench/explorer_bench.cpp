@@ -45,7 +45,7 @@ benchmark::internal::Benchmark* add(const std::string& name, void (*run)(benchma
       ->Unit(benchmark::kMillisecond);
 }
 
-[[maybe_unused]] const bool added = [] {
+[[maybe_unused]] const bool has_explorer_benchmarks = [] {
   add("explorer/two-phase/8",
       [](benchmark::State& state) { explore(state, models::TwoPhase{8}, 1'745'408); });
   add("explorer/bare/8", bare);

@@ -13,7 +13,7 @@
 namespace netsplit::bench {
 namespace {
 
-using Peers = World<phold::Protocol>;
+using MillionPeers = World<phold::Protocol>;
 constexpr std::int32_t node_count = 1'000'000;
 
 std::shared_ptr<const Topology> topology() {
@@ -22,8 +22,8 @@ std::shared_ptr<const Topology> topology() {
 }
 
 // All start, and each has a message on its way.
-Peers started(Recorder& recorder) {
-  Peers world(topology(), {}, phold::setup(node_count));
+MillionPeers started(Recorder& recorder) {
+  MillionPeers world(topology(), {}, phold::setup(node_count));
   for (std::int32_t i = 0; i < node_count; ++i) world.step(&recorder);
   return world;
 }
@@ -32,11 +32,11 @@ void start(benchmark::State& state) {
   std::int64_t bytes = 0;
   for (auto _ : state) {
     Recorder recorder(node_count);
-    const Peers world = started(recorder);
+    const MillionPeers world = started(recorder);
     bytes = world.bytes_held() + recorder.bytes_held();
   }
-  state.counters["bytes_per_node"] =
-      static_cast<double>(bytes) / node_count - static_cast<double>(sizeof(Peers::NodeSlot::state));
+  state.counters["bytes_per_node"] = static_cast<double>(bytes) / node_count -
+                                     static_cast<double>(sizeof(MillionPeers::NodeSlot::state));
 }
 BENCHMARK(start)->Name("million/start")->Iterations(1)->Unit(benchmark::kMillisecond);
 
@@ -49,7 +49,7 @@ std::vector<NodeId> nodes(std::int32_t first, std::int32_t end) {
 // What a person does to a run, each once.
 void inputs(benchmark::State& state) {
   Recorder recorder(node_count);
-  const Peers before = started(recorder);
+  const MillionPeers before = started(recorder);
   const std::vector<NodeId> half = nodes(0, node_count / 2);
   const std::vector<NodeId> tenth = nodes(0, node_count / 10);
   const Input script[] = {
@@ -64,7 +64,7 @@ void inputs(benchmark::State& state) {
       on_nodes(Action::clock_drift, 0, tenth),
   };
   for (auto _ : state) {
-    Peers world = before;
+    MillionPeers world = before;
     for (const Input& input : script) world.apply(input, nullptr);
     for (int i = 0; i < 100'000; ++i) world.step(nullptr);
     benchmark::DoNotOptimize(world.steps());

@@ -86,7 +86,7 @@ void add(const std::string& name, std::int32_t node_count) {
       ->Repetitions(rounds);
 }
 
-[[maybe_unused]] const bool added = [] {
+[[maybe_unused]] const bool has_phold_benchmarks = [] {
   for (const std::int32_t node_count : {1'000, 1'000'000}) {
     add<InWorld>("phold/world", node_count);
     add<BarePhold>("phold/bare", node_count);

@@ -69,7 +69,7 @@ void alone(benchmark::State& state) {
   state.SetItemsProcessed(events);
 }
 
-[[maybe_unused]] const bool added = [] {
+[[maybe_unused]] const bool has_raft_benchmarks = [] {
   for (auto* one : {benchmark::RegisterBenchmark("raft/judged/5", judged),
                     benchmark::RegisterBenchmark("raft/alone/5", alone)})
     one->MinTime(0.2)->Repetitions(rounds);

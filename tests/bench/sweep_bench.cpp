@@ -42,7 +42,7 @@ void swept(benchmark::State& state, std::string_view id) {
       benchmark::Counter(static_cast<double>(steps), benchmark::Counter::kIsRate);
 }
 
-void bare(benchmark::State& state) {
+void bare_sweep(benchmark::State& state) {
   using P = lease_lock::Protocol;
   Setup setup = find_scenario("lock-fenced")->setup;
   const auto topology = std::make_shared<const Topology>(
@@ -60,14 +60,14 @@ void bare(benchmark::State& state) {
       benchmark::Counter(static_cast<double>(steps), benchmark::Counter::kIsRate);
 }
 
-[[maybe_unused]] const bool added = [] {
+[[maybe_unused]] const bool has_sweep_benchmarks = [] {
   const auto add = [](const std::string& name, auto run) {
     benchmark::RegisterBenchmark(name.c_str(), run)->MinTime(0.2)->Repetitions(rounds);
   };
   for (const std::string_view id : {"lock-fenced", "2pc-recovery", "paxos-commit"}) {
     add("sweep/" + std::string(id), [id](benchmark::State& state) { swept(state, id); });
   }
-  add("sweep/bare", bare);
+  add("sweep/bare", bare_sweep);
   return true;
 }();
 
