@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { InputError } from '../project/input.mjs';
 
 /** @typedef {Record<string, any>} Command  host.js lists the kinds */
+/** @typedef {Record<string, any>} Event */
 
 const runner = realpathSync(fileURLToPath(new URL('runner.mjs', import.meta.url)));
 const event_s_max = 10;
@@ -43,6 +44,8 @@ export class HandlerProcess {
   started = this.#lines.next();
   /** @type {(question: any) => Promise<unknown>} */
   #answer = async () => null;
+  /** @type {Map<string, number>} The process gets the text of each distinct event only once. */
+  #event_numbers = new Map();
 
   /**
    * @param {string} code  the project's bundle
@@ -73,11 +76,30 @@ export class HandlerProcess {
     this.#child.stdin.write(`${JSON.stringify(message)}\n`);
   }
 
-  /** @type {(events: string[]) => Promise<Command[]>} Returns the response to the last event. */
-  async respond(events) {
+  /** @type {(events: Event[], text_of: (event: Event) => string) => { new_texts: string[], events: number[] }} */
+  #question_about(events, text_of) {
+    /** @type {string[]} */
+    const new_texts = [];
+    const numbers = events.map((event) => {
+      const key = JSON.stringify(event);
+      const known = this.#event_numbers.get(key);
+      if (known !== undefined) return known;
+      new_texts.push(text_of(event));
+      this.#event_numbers.set(key, this.#event_numbers.size);
+      return this.#event_numbers.size - 1;
+    });
+    return { new_texts, events: numbers };
+  }
+
+  /**
+   * Returns the response to the last event. `text_of` returns an event as the process receives it.
+   * @type {(events: Event[], text_of: (event: Event) => string) => Promise<Command[]>}
+   */
+  async respond(events, text_of) {
+    const question = this.#question_about(events, text_of);
     const timer = setTimeout(() => this.stop(), 1000 * event_s_max * (1 + events.length / 100));
     try {
-      for (this.#send(events); ;) {
+      for (this.#send(question); ;) {
         const { value: line, done } = await this.#lines.next();
         if (done) throw new InputError(await this.#closed.then(() => this.#reason_for_end()));
         const message = JSON.parse(line);

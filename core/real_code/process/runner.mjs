@@ -6,7 +6,6 @@
 // process.js is the other side of this interface.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { createHash } from 'node:crypto';
 import { readSync, writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { setImmediate } from 'node:timers';
@@ -22,6 +21,11 @@ import { compileFunction } from 'node:vm';
  */
 /** @typedef {[owner: object, key: string | symbol, value: PropertyDescriptor | undefined]} Change */
 /** @typedef {{ entry_points: EntryPoints, changes: Change[] }} Heap */
+/**
+ * @typedef {object} State  a node in the tree of all lists of events
+ * @property {Map<number, State>} next  by the number of an event
+ * @property {string} [commands]  with which the process has responded to the last event
+ */
 
 // An import would open process.stdin, after which reads no longer block.
 const { process } = globalThis;
@@ -97,10 +101,23 @@ function undo_changes() {
 
 /** @type {Heap | undefined} The heap whose globals are in place. */
 let active;
-/** @type {Map<string, Heap>} By the hash of their events. The least recently used one is first. */
+/** @type {Map<State, Heap>} The least recently used one is first. */
 const heaps = new Map();
-/** @type {Map<string, string>} The commands that each list of events has led to. */
-const known_commands = new Map();
+/** @type {State} */
+const initial_state = { next: new Map() };
+/** @type {string[]} By the number of the event. */
+const event_texts = [];
+
+/** @type {(events: number[]) => State[]} The state after each of these events. */
+function states_after(events) {
+  let state = initial_state;
+  return events.map((event) => {
+    const next = state.next.get(event) ?? { next: new Map() };
+    state.next.set(event, next);
+    state = next;
+    return next;
+  });
+}
 
 /** @param {Heap} [heap] */
 function activate(heap) {
@@ -114,27 +131,26 @@ function activate(heap) {
 const idle = () =>
   new Promise((resolve) => process.once('beforeExit', () => setImmediate(resolve)));
 
-/** @type {(events: string[], evaluate: () => EntryPoints) => Promise<string>} */
-async function respond(events, evaluate) {
-  const hash = createHash('sha1');
-  const prefixes = events.map((event) => hash.update(`${event}\n`).copy().digest('base64'));
+/** @type {(question: { new_texts: string[], events: number[] }, evaluate: () => EntryPoints) => Promise<string>} */
+async function respond({ new_texts, events }, evaluate) {
+  for (const text of new_texts) event_texts.push(text);
+  const states = states_after(events);
   let next = events.length - 1;
-  while (next > 0 && !heaps.has(prefixes[next - 1])) next -= 1;
-  let heap = heaps.get(prefixes[next - 1]);
-  heaps.delete(prefixes[next - 1]);
+  while (next > 0 && !heaps.has(states[next - 1])) next -= 1;
+  let heap = heaps.get(states[next - 1]);
+  heaps.delete(states[next - 1]);
   activate(heap);
   active = heap ??= { entry_points: evaluate(), changes: [] };
   let commands = '';
   for (; next < events.length; ++next) {
-    heap.entry_points.receive(events[next]);
+    heap.entry_points.receive(event_texts[events[next]]);
     await idle();
     commands = heap.entry_points.finish();
     // Every verdict rests on this: a replay does exactly what the first execution did.
-    const first_commands = known_commands.get(prefixes[next]) ?? commands;
+    const first_commands = (states[next].commands ??= commands);
     if (commands !== first_commands) return JSON.stringify({ first_commands, commands });
-    known_commands.set(prefixes[next], commands);
   }
-  if (heap.entry_points.is_waiting()) heaps.set(prefixes[next - 1], heap);
+  if (heap.entry_points.is_waiting()) heaps.set(states[next - 1], heap);
   else heap.entry_points.dispose();
   if (heaps.size > heaps_max) {
     const [[key, oldest]] = heaps;

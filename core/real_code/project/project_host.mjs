@@ -87,13 +87,13 @@ export class ProjectHost {
 
   /** @param {Record<string, any>[]} events */
   async #commands_after(events) {
-    const texts = events.map(({ result, ...event }) =>
+    /** @param {Record<string, any>} event */
+    const text_of = ({ result, ...event }) =>
       JSON.stringify({
         ...event,
         result: result?._payload ? this.contents.get(result._payload) : result,
-      }),
-    );
-    return (await this.process.respond(texts)).map(({ payload, ...command }) =>
+      });
+    return (await this.process.respond(events, text_of)).map(({ payload, ...command }) =>
       payload
         ? { ...command, fields: { ...command.fields, _payload: this.contents.add(payload) } }
         : command,
