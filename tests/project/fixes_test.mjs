@@ -114,6 +114,9 @@ const cases = [
 
 const text_of = (fix) => fix.split('.').reduce((table, name) => table[name], fixes);
 
+// Several fixes lead to the same handler, which is verified only once.
+const verified = new Set();
+
 for (const { fix, wrong, right, top = '', options = '', right_options = '' } of cases) {
   const [client] = fix.split('.');
   const verify = (status, body, more, ...words) => {
@@ -126,6 +129,9 @@ for (const { fix, wrong, right, top = '', options = '', right_options = '' } of 
   test(`the fix ${fix} is recommended, and passes`, () => {
     const report = verify(1, wrong, '', '--runs', '50');
     assert.ok(report.includes(`Fix: ${text_of(fix)}\n`), report);
+    const handler = [client, top, options, right_options, right].join();
+    if (verified.has(handler)) return;
+    verified.add(handler);
     if (process.env.NETSPLIT_LONG) return void verify(0, right, right_options, '--finish');
     const sampled = verify(0, right, right_options, '--runs', '60', '--allow-undecided');
     assert.match(sampled, /^(Done|Not finished)/);
