@@ -500,9 +500,12 @@ TEST_CASE("drawings: two tabs, Clear and a restored file each keep their own dra
   Tab second(browser.storage);
   second.open(board_address);
   CHECK(second.shown() == first.shown());
-  first.draw_event(1, 9);
   second.draw_event(2, 10);
-  std::set<std::string> drawings{first.shown(), second.shown()};
+  first.reload();
+  CHECK_FALSE(first.workspace().attempts.is_shared());
+  std::set<std::string> drawings{first.shown()};
+  first.draw_event(1, 9);
+  drawings.insert({first.shown(), second.shown()});
   first.clear_drawing();
   first.draw_event(1, 1);
   drawings.insert(first.shown());
@@ -510,10 +513,12 @@ TEST_CASE("drawings: two tabs, Clear and a restored file each keep their own dra
   std::string other_storage;
   Tab other(other_storage);
   other.open(board_address);
-  other.draw_event(2, 11);
+  for (Time at_s = 1; at_s <= 11; ++at_s) other.draw_event(1, 12 + at_s);
   drawings.insert(other.shown());
   REQUIRE(first.restore(other.saved_file()));
-  REQUIRE(drawings.size() == 4);
+  second.open(board_address);
+  CHECK(second.shown() == first.shown());
+  REQUIRE(drawings.size() == 5);
   CHECK((Tab(browser.storage).all_attempts(board_address) == drawings));
 }
 

@@ -210,6 +210,44 @@ TEST_CASE("drawing: the board reopens the user's drawing, also after edits of a 
   CHECK(stamps_of(tab.window(), "ben") == continued_stamps);
 }
 
+TEST_CASE("drawing: Back and the removal of a process leave the fuller drawing in the list") {
+  BrowserTab tab(1366, 768, "#play-diagram");
+  add_event(tab.window(), "ben", 9);
+  tab.rest();
+  tab.command("lab");
+  tab.rest();
+  tab.command("learn");
+  tab.rest();
+  add_event(tab.window(), "carl", 10);
+  const std::string full_stamps = stamps_of(tab.window(), "carl");
+  tab.rest();
+  SUBCASE("Back") {
+    tab.back();
+    tab.back();
+    tab.rest();
+    CHECK(stamps_of(tab.window(), "carl") != full_stamps);
+  }
+  SUBCASE("removal") { activate(tab.window(), "board.remove"); }
+  tab.load("#play-diagram");
+  tab.rest();
+  activate(tab.window(), "challenge.attempts");
+  activate(tab.window(), "attempts.open.2");
+  tab.rest();
+  CHECK(stamps_of(tab.window(), "carl") == full_stamps);
+}
+
+TEST_CASE("drawing: a reload directly after a stroke shows that stroke as the user's own") {
+  BrowserTab tab(1366, 768, "#play-diagram");
+  add_event(tab.window(), "ben", 9);
+  tab.rest();
+  add_event(tab.window(), "ben", 10);
+  const std::string stamps = stamps_of(tab.window(), "ben");
+  tab.load(std::string(tab.workspace().last_link));
+  tab.rest();
+  CHECK(stamps_of(tab.window(), "ben") == stamps);
+  CHECK_FALSE(tab.workspace().attempts.is_shared());
+}
+
 TEST_CASE("drawing: moving and deleting change the timestamps, and each step can be undone") {
   Harness window(1366, 768);
   playground_play::open(window, "play-diagram");

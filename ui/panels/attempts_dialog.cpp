@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/names.h"
 #include "core/library/challenge/answer.h"
 #include "core/library/challenge/rules.h"
 #include "core/scenario/node_names.h"
@@ -79,10 +80,11 @@ SummaryLines drawing_summary(const Setup& drawing) {
   SummaryLines lines;
   for (const Input& input : drawing.script) {
     if (input.action != Action::request) continue;
-    const std::string sender = nodes.name(input.groups.front().front());
-    const std::string event = input.arguments.empty()
-                                  ? t("Local event at {}", {sender})
-                                  : t("{} sends to {}", {sender, input.arguments.front().second});
+    const std::string sender = capitalized(nodes.name(input.groups.front().front()));
+    const std::string event =
+        input.arguments.empty()
+            ? t("Local event at {}", {sender})
+            : t("{} sends to {}", {sender, capitalized(input.arguments.front().second)});
     lines.push_back(clock_text(input.at_us, 1) + "  " + event);
   }
   return lines;
@@ -172,7 +174,9 @@ void attempts_overlay(Workspace& workspace, AttemptsState& state, float width, f
   const std::vector<Attempt>& listed = workspace.attempts.listed();
   column.paragraph(Type::body, palette().muted,
                    listed.empty() ? t("You have no attempts yet.")
-                                  : t("The latest is first. Opening one keeps the others."));
+                   : workspace.attempts.reference().challenge
+                       ? t("The latest is first. Opening one keeps the others.")
+                       : t("The latest drawing is first. Opening one keeps the others."));
   column.skip(10);
   for (std::size_t i = 0; i < listed.size(); ++i) {
     const auto [summary, is_new] = state.summaries.try_emplace(listed[i].link);

@@ -228,6 +228,7 @@ Attempt Attempts::blank_attempt() const {
 }
 
 bool Attempts::is_blank(const Attempt& attempt) const {
+  if (!reference_.challenge && attempt.content.scenario.setup.script.empty()) return true;
   return attempt.identity == blank_identity_ && unfinished_entry(attempt.content).empty();
 }
 

@@ -62,6 +62,17 @@ void add_missing_attempt(SavedSession& saved, const std::string& challenge,
   saved.add_attempt(challenge, attempt);
 }
 
+// The key of the latest own attempt at each challenge.
+std::map<std::string, std::string> continued_attempts(const SavedSession& saved) {
+  std::map<std::string, std::string> keys;
+  for (const auto& [key, attempt] : saved.attempts) {
+    if (attempt.is_shared) continue;
+    std::string& latest = keys.try_emplace(challenge_in_key(key), key).first->second;
+    if (attempt.revision > saved.attempts.at(latest).revision) latest = key;
+  }
+  return keys;
+}
+
 void merge_attempt(SavedSession& saved, const std::string& key, const SavedAttempt& attempt) {
   SavedAttempt& known = saved.attempts.try_emplace(key, attempt).first->second;
   if (attempt.revision > known.revision) known = attempt;
@@ -173,8 +184,14 @@ void SavedSession::merge_progress(const SavedSession& other) {
 
 void SavedSession::merge_restored(const SavedSession& other) {
   merge_achievements(*this, other);
+  const std::map<std::string, std::string> continued = continued_attempts(*this);
   for (const auto& [key, attempt] : other.attempts)
     add_missing_attempt(*this, challenge_in_key(key), attempt);
+  // Revisions from another browser say nothing about time, so the user's attempts stay the latest.
+  for (const auto& [challenge, key] : continued) {
+    if (attempt_keys(challenge).front() != key)
+      attempts.at(key).revision = next_revision(challenge);
+  }
 }
 
 std::size_t saved_goal_count(const SavedSession& saved, const Scenario& playground) {

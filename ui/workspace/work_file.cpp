@@ -1,7 +1,6 @@
 #include "ui/workspace/work_file.h"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <string>
 #include <utility>
@@ -106,12 +105,15 @@ Status restore_work_file(Workspace& workspace, std::string_view text, std::strin
 
   const std::size_t attempt_count = count_saved_attempts(saved) - attempts_before;
   const std::size_t done_count = saved.done.size() - done_before;
-  const std::array added{
-      plural(attempt_count, "{} attempt or drawing", "{} attempts and drawings"),
-      plural(static_cast<std::size_t>(design_count), "{} design", "{} designs"),
-      plural(done_count, "{} finished lesson or goal", "{} finished lessons and goals")};
+  std::vector<Phrase> added;
+  if (attempt_count > 0)
+    added.push_back(plural(attempt_count, "{} attempt or drawing", "{} attempts and drawings"));
+  if (design_count > 0) added.push_back(plural(design_count, "{} design", "{} designs"));
+  if (done_count > 0)
+    added.push_back(
+        plural(done_count, "{} finished lesson or goal", "{} finished lessons and goals"));
   Phrase report = phrase("Added to your work: {}.", {joined(added, ", ")});
-  if (attempt_count == 0 && design_count == 0 && done_count == 0)
+  if (added.empty())
     report =
         phrase("The file has no attempts, drawings, designs or finished lessons that you lack.");
   if (!host.restore_designs && !designs.empty())

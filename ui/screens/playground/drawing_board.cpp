@@ -191,7 +191,7 @@ void draw_board_diagram(Workspace& workspace, DiagramEditor& diagram, Rect area)
     const Zoom zoom(area.w < px(620) ? 1 : large_type);
     Column column(area.x + px(16), area.y + px(10), area.w - px(32));
     if (shows_shared_drawing(workspace) && workspace.places.form == Form::narrow)
-      column.paragraph(Type::strong, palette().orange, t("Shared: this came from a link"));
+      column.paragraph(Type::strong, palette().orange, t("This drawing came from a share link"));
     const std::string_view invitation =
         workspace.touch
             ? t("Drag from one line to another to send a message. Tap a line to add an event.")

@@ -184,7 +184,12 @@ void PlaygroundScreen::enter(Workspace& workspace) {
   workspace.selected_event = no_event;
   workspace.sequence = {};
   (void)workspace.compare_with("off");
-  if (is_drawing_board(workspace.scenario)) board_.emplace();
+  if (is_drawing_board(workspace.scenario)) {
+    board_.emplace();
+    // Another tab or the browser's history may show the saved drawing, and Back may have brought an
+    // older one. Each visit therefore saves its edits separately.
+    workspace.attempts.detach();
+  }
   if (!workspace.has_exercise()) {
     workspace.stage.is_simplified = true;
     return workspace.refresh();

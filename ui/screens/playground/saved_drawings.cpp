@@ -20,11 +20,18 @@ bool saves_drawings(const Workspace& workspace) {
          workspace.attempts.reference().id == workspace.scenario.id;
 }
 
+// Clear does this, and so does the removal of a process that has events.
+bool deletes_in_bulk(const Setup& before, const Setup& after) {
+  return after.script.size() < before.script.size() &&
+         (after.script.empty() || after.nodes.size() < before.nodes.size());
+}
+
 // A new document has no undo history, which could bring one drawing back in place of another.
 Status open_saved_drawing(Workspace& workspace, const Attempt& drawing) {
   if (Status started = workspace.start(drawing.content.scenario, to::Playground{}); !started)
     return started;
   workspace.attempts.resume(workspace, drawing);
+  workspace.attempts.detach();
   return Done{};
 }
 
@@ -35,8 +42,11 @@ void save_drawing(Workspace& workspace) {
   const Setup& drawn = workspace.timeline->setup();
   const Setup& saved = workspace.attempts.shown().content.scenario.setup;
   if (drawn.nodes == saved.nodes && drawn.script == saved.script) return;
-  if (drawn.script.empty() && !saved.script.empty()) workspace.attempts.detach();  // as after Clear
+  if (deletes_in_bulk(saved, drawn)) workspace.attempts.detach();
   workspace.attempts.edit(workspace, attempt_content(workspace.edited()));
+  // After a reload, the address of an overwritten version would look like somebody's share link.
+  workspace.changed();
+  workspace.tell_link();
 }
 
 bool shows_shared_drawing(const Workspace& workspace) {
@@ -48,7 +58,7 @@ void draw_saved_drawings(Workspace& workspace, Column& column) {
   const Attempts& attempts = workspace.attempts;
   const std::vector<Attempt>& listed = attempts.listed();
   if (attempts.is_shared()) {
-    const std::string_view title = t("Shared: this came from a link");
+    const std::string_view title = t("This drawing came from a share link");
     const std::string_view text = t("Your edits are saved, and replace none of your own drawings.");
     draw_titled_card(column, Icon::link, palette().orange, title, text);
     workspace.controls.add_text(OutlineRole::text, std::string(title) + ". " + std::string(text));
