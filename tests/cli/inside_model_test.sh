@@ -96,6 +96,11 @@ lock_with_pause 5s
 expect 1 check lock.js --out paused.json
 grep -q '"pause"' paused.json || fail "the counterexample pauses a worker"
 
+# The model lets no messenger be late, also in a counterexample that the scenario expects.
+expect 0 check two-generals
+prints "violated, as expected"
+! grep -q "unusual delay" out || fail "the counterexample of two-generals needs no delay"
+
 # A timeout is outside this model, and must not hide the race that is inside it.
 cat >counter.js <<END
 import { Client, Database, design } from "netsplit/parts";

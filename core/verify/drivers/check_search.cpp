@@ -108,10 +108,9 @@ PathAdmission admission_of(const CheckPlan& plan, const check::CheckedProperty& 
                     plan.options.timed.has_value());
 }
 
-// A scenario that expects the violation has asked for a counterexample with any delay.
+// With "holds in time", a scenario has asked to see the runs that need other delays than its own.
 bool needs_timed_confirmation(const CheckPlan& plan, const check::CheckedProperty& property) {
   return admission_of(plan, property).has_doubtful_delay &&
-         !std::ranges::contains(plan.options.expected_violations, property.name) &&
          !std::ranges::contains(plan.options.hold_in_time, property.name);
 }
 
