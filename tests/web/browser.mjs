@@ -191,9 +191,15 @@ export class At {
     }), `${selector} takes the keyboard`);
   }
 
-  // Types into the field that takes text, once there is one.
+  // Types into the field that takes text, once there is one. A field that Enter has just closed still counts for a frame.
   async type(text) {
-    await this.until(() => this.page.evaluate(() => Module._page_wants_text()), 'a field takes text');
+    await this.until(() => this.page.evaluate(async () => {
+      for (let frame = 0; frame < 3; ++frame) {
+        if (!Module._page_wants_text()) return false;
+        await new Promise(requestAnimationFrame);
+      }
+      return true;
+    }), 'a field takes text');
     await this.page.keyboard.type(text);
   }
 
