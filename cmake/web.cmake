@@ -105,15 +105,16 @@ add_dependencies(app copied_files editor)
 # The lessons as static pages and the still pictures, written by another program under Node. Linking with -O1 skips wasm-opt.
 add_executable(netsplit-learn-pages web/tool/learn_main.cpp)
 target_link_libraries(netsplit-learn-pages PRIVATE netsplit_learn netsplit_script)
-target_compile_options(netsplit-learn-pages PRIVATE -O0)
 target_link_options(netsplit-learn-pages PRIVATE -O1 -sENVIRONMENT=node -sNODERAWFS=1 -sEXIT_RUNTIME=1 -sASSERTIONS=0
   -sALLOW_MEMORY_GROWTH=1)
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/learn/index.html
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${NETSPLIT_SITE}/learn ${NETSPLIT_SITE}/stills
-  COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:netsplit-learn-pages> ${NETSPLIT_SITE} ${site_url}
+  COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} --require ${PROJECT_SOURCE_DIR}/web/tool/forbid_clock.cjs
+    $<TARGET_FILE:netsplit-learn-pages> ${NETSPLIT_SITE} ${site_url}
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/ui/learn/learn.css ${PROJECT_SOURCE_DIR}/ui/learn/search.js
     ${NETSPLIT_SITE}/learn
-  DEPENDS netsplit-learn-pages ui/learn/learn.css ui/learn/search.js COMMENT "Writing the lessons as static pages" VERBATIM)
+  DEPENDS netsplit-learn-pages web/tool/forbid_clock.cjs ui/learn/learn.css ui/learn/search.js
+  COMMENT "Writing the lessons as static pages" VERBATIM)
 # The manual and the essay. The manual's pages link to the interfaces of scripts, which it includes as text.
 file(GLOB_RECURSE manual_files CONFIGURE_DEPENDS docs/*.* web/manual/assets/*.* web/manual/templates/*.* core/script/*.d.ts)
 add_custom_command(OUTPUT ${NETSPLIT_SITE}/docs/pagefind/pagefind.js

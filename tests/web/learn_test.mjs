@@ -1,13 +1,11 @@
 // The static pages under learn/, read without JavaScript. No test here depends on a lesson's wording.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { axe_findings } from './axe.mjs';
-import { laboratory, site, source } from './browser.mjs';
+import { laboratory, site } from './browser.mjs';
 
 const lab = laboratory();
 const without_scripts = { closed: true, javaScriptEnabled: false };
@@ -17,15 +15,6 @@ const learn = join(site, 'learn');
 const folders = readdirSync(learn).map((name) => join(learn, name));
 const pages = new Map([learn, ...folders].map((folder) => join(folder, 'index.html')).filter(existsSync)
   .map((file) => [file, readFileSync(file, 'utf8')]));
-
-test('a machine that keeps stalling writes the same pages', (context) => {
-  const copy = mkdtempSync(join(tmpdir(), 'netsplit-learn-'));
-  context.after(() => rmSync(copy, { recursive: true }));
-  const stalling_clock = join(source, 'tests/web/stalling_clock.cjs');
-  execFileSync(process.execPath, ['--require', stalling_clock, join(site, '../netsplit-learn-pages.js'), copy]);
-  const changed = [...pages.keys()].filter((file) => readFileSync(join(copy, relative(site, file)), 'utf8') !== pages.get(file));
-  assert.deepEqual(changed, []);
-});
 
 test('every link between the pages has a target, and ids are unique', () => {
   assert.ok(pages.size > 160);

@@ -36,6 +36,8 @@ Status play_to_outcome(App& app) {
   const auto* playground = workspace.screen->kind() == ScreenKind::playground
                                ? static_cast<const PlaygroundScreen*>(workspace.screen.get())
                                : nullptr;
+  // A finding needs less time. The rest would go into a proposed fix, which no still shows.
+  workspace.checker.verify_ms_max = 1000;
   if (playground == nullptr) workspace.command("verify", {});
   if (workspace.has_storyline()) {
     const std::vector<StorylineMoment>& moments = workspace.scenario.playground->storyline->moments;
