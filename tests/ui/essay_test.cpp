@@ -396,6 +396,7 @@ TEST_CASE("essay: the snippet has the race, the printed line fixes it, and SET N
   CHECK(figure.window().app->code()->find("(order, 50);") == code.npos);
   CHECK(status() == PropertyStatus::holds);
   CHECK(figure.window().seen()["outline"].dump().find("The new line: const paid") != code.npos);
+  figure.command("check_set:seconds=5");  // this also limits each trial of the proposed fix
   verify_code(
       figure,
       with_charge(
