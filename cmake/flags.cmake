@@ -48,6 +48,14 @@ function(netsplit_optimise_for_tests target)
   endif()
 endfunction()
 
+# GCC spends a tenth of its time collecting garbage. A batch that never does so needs up to 3 GB.
+cmake_host_system_information(RESULT machine QUERY TOTAL_PHYSICAL_MEMORY NUMBER_OF_LOGICAL_CORES)
+list(JOIN machine " / " division)
+math(EXPR megabytes_per_core "${division}")
+if(PROJECT_IS_TOP_LEVEL AND megabytes_per_core GREATER 6000)
+  add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=2097152>)
+endif()
+
 find_program(CCACHE ccache)
 if(CCACHE AND NOT EMSCRIPTEN)  # emcc takes it through EM_COMPILER_WRAPPER: see toolchain-emscripten.cmake
   set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE})
