@@ -41,6 +41,10 @@ target_compile_options(netsplit-web PRIVATE -Oz)
 target_link_options(netsplit-web PRIVATE ${page_link_options} -sENVIRONMENT=web
   -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2)
 netsplit_wasm_opt(netsplit-web -Os ${compressible})
+if(NOT NETSPLIT_WASM_OPT AND NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
+  # conda-forge's Emscripten brings only the C library with assertions. The first page need not wait for another one.
+  target_link_options(netsplit-web PRIVATE -sASSERTIONS=1)
+endif()
 target_link_options(netsplit-web PRIVATE -sMALLOC=emmalloc -sJS_MATH=1)  # the browser's mathematics: only drawing has floating point
 
 # What works on long jobs, in a Worker: no window, loaded when the first job begins. It has its own scenarios, for links
