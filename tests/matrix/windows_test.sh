@@ -35,9 +35,12 @@ same 0 run --all --json
 [ "$(grep -c '"trace_hash"' "$work/out")" -ge 200 ] || fail "the report has a trace hash for each scenario"
 cp "$root"/core/protocols/*.js .
 "$native" run ./*.js --json >native.json
-expect "$?" run '*.js' --json  # the program expands the pattern
+expect "$?" run ./*.js --json
 [ "$(grep -c '"trace_hash"' "$work/out")" -ge 4 ] || fail "the report has a trace hash for each script"
 cmp -s <(grep '"trace_hash"' native.json) <(grep '"trace_hash"' "$work/out") || fail "the scripts have the native hashes"
+# Wine's Universal C Runtime never expands a pattern such as *.js, but it logs the request for that: mode 2.
+WINEDEBUG=trace+msvcrt expect 0 --version
+notes "_configure_narrow_argv (2)"
 # The interpreter stops this before the stack ends.
 echo 'const f = () => JSON.parse("[".repeat(100000)); f(); export const roles = {};' >deep.js
 expect 2 run deep.js
