@@ -1,5 +1,6 @@
 // Preloaded into the program that writes the static pages. That program fails if it reads the clock at all, because a
 // frame budget would make its pictures depend on the machine's load.
+const { performance } = require('node:perf_hooks');
 const process = require('node:process');
 
 let readings = 0;
