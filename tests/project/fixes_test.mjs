@@ -131,11 +131,14 @@ for (const { fix, wrong, right, top = '', options = '', right_options = '' } of 
     assert.ok(report.includes(`Fix: ${text_of(fix)}\n`), report);
     const handler = [client, top, options, right_options, right].join();
     if (verified.has(handler)) return;
+    if (process.env.NETSPLIT_LONG) {
+      verify(0, right, right_options, '--finish');
+    } else {
+      const sampled = verify(0, right, right_options, '--runs', '60', '--allow-undecided');
+      assert.match(sampled, /^(Done|Not finished)/);
+      assert.doesNotMatch(sampled, /^[✗?] /m);
+    }
     verified.add(handler);
-    if (process.env.NETSPLIT_LONG) return void verify(0, right, right_options, '--finish');
-    const sampled = verify(0, right, right_options, '--runs', '60', '--allow-undecided');
-    assert.match(sampled, /^(Done|Not finished)/);
-    assert.doesNotMatch(sampled, /^[✗?] /m);
   });
 }
 
