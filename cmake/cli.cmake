@@ -7,11 +7,12 @@ add_custom_target(netsplit_version
 set_source_files_properties(${version_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a commit recompiles only this
 
 file(GLOB loader_files CONFIGURE_DEPENDS core/real_code/*.mjs core/real_code/package.json core/real_code/project/*
-  core/real_code/comparison/success.js
+  core/real_code/comparison/* core/script/parts/comparison.js core/script/parts/generated_values.js
+  core/script/parts/outcomes.js core/script/parts/part.js
   core/real_code/test_file/* core/real_code/process/*.*js core/real_code/process/*/*.js core/real_code/servers/*)
 set(loader_source ${NETSPLIT_GENERATED}/embedded_loader.cpp)
 add_custom_command(OUTPUT ${loader_source}
-  COMMAND ${CMAKE_COMMAND} -D KIND=loader -D OUT=${loader_source} -D ROOT=${PROJECT_SOURCE_DIR}/core/real_code
+  COMMAND ${CMAKE_COMMAND} -D KIND=loader -D OUT=${loader_source} -D ROOT=${PROJECT_SOURCE_DIR}/core
     -D "FILES=${loader_files}" -P ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake
   DEPENDS ${loader_files} ${PROJECT_SOURCE_DIR}/cmake/embed_files.cmake VERBATIM)
 set_source_files_properties(${loader_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -1,5 +1,6 @@
 #include "cli/shared/loader.h"
 
+#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
@@ -26,7 +27,19 @@ namespace {
 
 constexpr bool is_windows = std::filesystem::path::preferred_separator == '\\';
 
-// A new folder that only this user can enter. It is removed with this object.
+// Starts a shell that outlives this program, and then removes the folder if it is still there.
+// The loader may still write a file meanwhile, so the removal is repeated if it fails.
+void remove_after_exit(const std::string& folder) {
+  if (is_windows) return;
+  const std::string command =
+      "(trap '' INT TERM HUP; folder=" + shell_quoted(folder) +
+      R"(; sleep 0.2; while [ -d "$folder" ] && kill -0 $PPID; do sleep 0.2; done;)"
+      R"( for attempt in 1 2 3 4 5; do rm -rf "$folder" && break; sleep 1; done))"
+      " </dev/null >/dev/null 2>&1 &";
+  (void)std::system(command.c_str());  // NOLINT(cert-env33-c): also works under Node
+}
+
+// A new folder that only this user can enter. It is removed with this object, or after a signal.
 class LoaderFolder {
  public:
   LoaderFolder() {
@@ -35,7 +48,9 @@ class LoaderFolder {
     std::error_code error;
     const fs::path path = fs::temp_directory_path(error) /
                           ("netsplit-" + format_hash(std::uint64_t{random()} << 32 | random()));
-    if (error || !fs::create_directory(path, error)) return;
+    if (error) return;
+    remove_after_exit(path.string());
+    if (!fs::create_directory(path, error)) return;
     path_ = path;
     fs::permissions(path, fs::perms::owner_all, error);
   }
@@ -67,6 +82,7 @@ Result<std::string> run_loader(Json request, const OnPath& on_input = protect_in
   const std::string request_text = compact_json(request);
   std::vector<LoaderFile> files = loader_files();
   files.push_back({"request.json", request_text});
+  files.push_back({"package.json", R"({"type": "module"})"});
   for (const auto& [path, text] : files) {
     std::error_code ignored;
     const std::filesystem::path file = folder.file(path);
@@ -75,15 +91,21 @@ Result<std::string> run_loader(Json request, const OnPath& on_input = protect_in
       return written.failure();
   }
   // With exec, this program is the loader's parent, whose end serve_finding.mjs waits for.
-  std::string command = (is_windows ? "node " : "exec node ") + folder.quoted("main.mjs") + " 2>" +
-                        folder.quoted("log");
+  const std::string program = folder.quoted("real_code/main.mjs");
+  std::string command = is_windows ? "node " + program : "exec node " + program + " $PPID 3>&2";
+  command += " 2>" + folder.quoted("log");
   const std::string questions = folder.file("questions");
   const std::string answers = folder.file("answers");
   if (connects) {
-    command = "mkfifo " + shell_quoted(questions) + " " + shell_quoted(answers) + " || exit; " +
-              command + " <" + shell_quoted(questions) + " >" + shell_quoted(answers) + " &";
+    // If Ctrl-C ended the new process before it opened the pipes, this program would wait for ever.
+    command = "mkfifo " + shell_quoted(questions) + " " + shell_quoted(answers) +
+              " || exit; trap '' INT; " + command + " <" + shell_quoted(questions) + " >" +
+              shell_quoted(answers) + " &";
   }
+  // The limit of --memory is for the searches, and Node.js cannot even start within a low one.
+  if (!is_windows) command = R"sh(ulimit -S -d "$(ulimit -H -d)"; )sh" + command;
   const int status = std::system(command.c_str());  // NOLINT(cert-env33-c): also works under Node
+  if (platform::exists(folder.file("interrupted"))) platform::end_by_signal(SIGINT);
   std::shared_ptr<LoaderPipes> pipes;
   if (connects && status == 0) pipes = std::make_shared<LoaderPipes>(questions, answers);
   const Result<std::string> inputs = platform::read_file(folder.file("inputs"));

@@ -62,7 +62,7 @@ async function content_of(page, name, finding) {
 
 /** @param {string[]} words */
 async function serve([given_page, npm_package, command_id]) {
-  const { finding } = JSON.parse(readFileSync(new URL('request.json', import.meta.url), 'utf8'));
+  const { finding } = JSON.parse(readFileSync(new URL('../request.json', import.meta.url), 'utf8'));
   const page = given_page
     ? new URL('.', given_page).href
     : (

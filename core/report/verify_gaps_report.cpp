@@ -68,6 +68,22 @@ Phrase remarks_phrase(const VerifyReport& report, Remark kind, const char* separ
   return joined(texts, separator);
 }
 
+// Names the code, and the line of the test file that accepts it.
+Phrase unreached_phrase(const VerifyReport& report) {
+  if (report.unreached_code.empty()) return {};
+  std::vector<Phrase> texts;
+  Json names = Json::array();
+  for (const std::string& text : report.unreached_code) {
+    texts.push_back(supplied(explain::printable(text)));
+    const Json name = text.substr(0, text.find(" ("));
+    if (!std::ranges::contains(names, name)) names.push_back(name);
+  }
+  const std::string line =
+      "untested: " + names.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return phrase("{}. If this is acceptable, write: {}",
+                {joined(texts, ", "), supplied(explain::printable(line))});
+}
+
 Json call_json(const TriedCall& call) {
   Json json = {{"line", call.line},
                {"column", call.column},
@@ -100,6 +116,7 @@ std::vector<Gap> gaps_of(const VerifyReport& report) {
   const auto add = [&](Phrase label, Phrase text) {
     if (!text.empty()) lines.push_back({std::move(label), std::move(text), {}});
   };
+  add(phrase("Not reached"), unreached_phrase(report));
   std::vector<Phrase> idle;
   if (!report.handlers_not_run.empty()) idle.push_back(handlers_phrase(report.handlers_not_run));
   idle.push_back(calls_phrase(report, [](const TriedCall& call) { return call.request.empty(); }));
@@ -183,6 +200,7 @@ void add_gaps(Json& json, const VerifyReport& report) {
                            {"complete", single.is_complete()}};
   json["handlers_not_run"] = handlers_json(report.handlers_not_run);
   json["not_reached"] = report.not_reached;
+  if (!report.unreached_code.empty()) json["unreached_code"] = report.unreached_code;
   json["calls"] = Json::array();
   for (const TriedCall& call : report.calls) json["calls"].push_back(call_json(call));
   json["not_tried"] = Json::array();

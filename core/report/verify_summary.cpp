@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "core/explain/design_source.h"
 #include "core/report/check_text.h"
 #include "core/report/variation_report.h"
 #include "core/report/verify_gaps_report.h"
@@ -60,7 +61,16 @@ const TriedVariation* out_of_reach(const VerifyReport& report) {
   return found == report.variations.end() ? nullptr : &*found;
 }
 
+Phrase unreached_headline(const VerifyReport& report) {
+  const Phrase first = supplied(explain::printable(report.unreached_code.front()));
+  const std::size_t others = report.unreached_code.size() - 1;
+  const Phrase code = others == 0 ? first : phrase("{} and {} more", {first, others});
+  return phrase("Not finished: no run has reached {}", {code});
+}
+
 Phrase unfinished_headline(const VerifyReport& report) {
+  if (!report.unreached_code.empty() && !report.lacks_single_faults())
+    return unreached_headline(report);
   if (const TriedVariation* distant = out_of_reach(report))
     return phrase("Not finished: no run has tried {}", {distant->gap});
   if (!can_finish(report)) {
@@ -112,6 +122,7 @@ Phrase with_conditions(Phrase headline, const VerifyReport& report) {
 
 bool can_finish(const VerifyReport& report) {
   const fuzz::SingleFaultReport& single = report.single_faults;
+  if (!report.unreached_code.empty() && !report.lacks_single_faults()) return false;
   return out_of_reach(report) == nullptr &&
          (!report.lacks_single_faults() || (!single.is_truncated && single.pending > 0));
 }

@@ -127,7 +127,7 @@ declare const netsplitHost: {
   /** Calls the function only if no result is known for this key. */
   remembered(key: string, compute: () => string): string;
   /** Adds a line to the report. Remark in core/search/threads/probe.h explains the kinds. */
-  remark(kind: "masked_cause" | "no_effect" | "fresh_process" | "long_lived_process" | "assumption" | "reused_key" | "no_proof", text: string): void;
+  remark(kind: "masked_cause" | "no_effect" | "fresh_process" | "long_lived_process" | "assumption" | "reused_key" | "no_proof" | "expected_code" | "reached_code", text: string): void;
   /** Returns the id of each effect that has this action. */
   idsOfAction(effects: readonly any[], action: string): any[];
   /** Returns the index of the first wanted value that is not in the list exactly once, or -1. The result is undefined if that depends on a value other than a number or a string. */

@@ -337,9 +337,10 @@ class Verifier {
   // The user will change the design anyway, so its other properties get only a little more time.
   void shorten_after_failure() {
     if (!may_finish() || !is_design() || report_.verdict() != RunVerdict::not_as_expected) return;
+    if (!failure_ms_) failure_ms_ = control_.elapsed_ms();
     if (usual_deadline_ms_) return;
-    *control_.deadline_ms =
-        std::min(*control_.deadline_ms, control_.elapsed_ms() + after_failure_ms);
+    const std::int64_t end_ms = std::max(*failure_ms_ + after_failure_ms, control_.elapsed_ms());
+    *control_.deadline_ms = std::min(*control_.deadline_ms, end_ms);
   }
 
   // No further proof is within reach, and the random runs have long found no new state.
@@ -641,9 +642,7 @@ class Verifier {
     // If every cause is verified and none is violated, each difference has ended later in its run.
     add_obstacles(report_, exercised, has_violation() || !request_.properties.empty());
     for (VerifiedProperty& property : report_.properties) property.stop = report_.stop;
-    report_.remarks = coverage.remarks;
-    std::erase_if(report_.remarks,
-                  [](const auto& one) { return one.first == Remark::masked_cause; });
+    add_remarks(report_, coverage);
     for (const auto& remark : variations_->coverage().remarks) {
       if (remark.first == Remark::reused_key) report_.remarks.insert(remark);
     }
@@ -658,6 +657,7 @@ class Verifier {
   const bool is_project_ = has_project(scenario_.setup.code);
   std::int64_t switched_ms_ = 0;
   std::optional<std::int64_t> usual_deadline_ms_;  // while a project has a later one
+  std::optional<std::int64_t> failure_ms_;         // when the first violation was found
   VerifyReport report_;
   VerifyFindings findings_;
   fuzz::Options options_;

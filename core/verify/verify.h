@@ -117,6 +117,7 @@ struct VerifyReport {
   std::int64_t audit_ms = 0;  // 0 without a time limit, so that such a report is reproducible
   std::set<check::FailedPrecondition> failed_preconditions;
   std::set<std::pair<Remark, std::string>> remarks;
+  std::vector<std::string> unreached_code;  // see Remark::expected_code
   Stop stop{};
 
   bool may_have_proofs() const { return withdrawals.size() < 2; }

@@ -30,6 +30,17 @@ void add_obstacles(VerifyReport& report, const Exercised& exercised, bool may_be
   }
 }
 
+void add_remarks(VerifyReport& report, const fuzz::ScriptCoverage& coverage) {
+  for (const auto& [kind, text] : coverage.remarks) {
+    if (kind == Remark::expected_code) {
+      if (!coverage.remarks.contains({Remark::reached_code, text}))
+        report.unreached_code.push_back(text);
+    } else if (kind != Remark::reached_code && kind != Remark::masked_cause) {
+      report.remarks.emplace(kind, text);
+    }
+  }
+}
+
 void add_time_caveats(VerifyReport& report, const Exercised& exercised) {
   const fuzz::ScriptCoverage& coverage = exercised.coverage;
   const std::vector<LongTimer> stored = stored_deadlines(exercised.scenario.setup);

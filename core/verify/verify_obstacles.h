@@ -13,6 +13,9 @@ bool has_handler_error(const VerifyReport& report);
 // `may_be_masked` says that a cause of a difference can have hidden another cause.
 void add_obstacles(VerifyReport& report, const Exercised& exercised, bool may_be_masked);
 
+// Copies the remarks that the report shows, and lists the expected code that no run has reached.
+void add_remarks(VerifyReport& report, const fuzz::ScriptCoverage& coverage);
+
 // Notes the clock readings, deadlines and timers that reach beyond the simulated time.
 void add_time_caveats(VerifyReport& report, const Exercised& exercised);
 

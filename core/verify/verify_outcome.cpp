@@ -48,7 +48,8 @@ VerifyOutcome VerifyReport::outcome() const {
   const auto is_pending = [](const TriedVariation& one) {
     return one.is_pending || one.is_out_of_reach();
   };
-  if (lacks_single_faults() || std::any_of(variations.begin(), variations.end(), is_pending))
+  if (lacks_single_faults() || !unreached_code.empty() ||
+      std::any_of(variations.begin(), variations.end(), is_pending))
     return VerifyOutcome::unfinished;
   const auto is_sampled = [](const VerifiedProperty& one) {
     return one.status() == VerifiedProperty::Status::no_violation;

@@ -4,7 +4,8 @@ declare module 'netsplit:data' {
     targets: any[], stripe: any, catalog: import('../../core/real_code/servers/catalog.mjs').Catalog,
     file_offsets: Record<string, number>, own_lines: Record<number, string>, package_lines: [number, string][],
     clock_offset_ms: number, postgres_version: string, postgres_settings: Record<string, string>,
-    uses_deno: boolean, uses_redis: boolean, trial?: any, member_names: string[],
+    uses_deno: boolean, uses_redis: boolean, publishes: boolean, trial?: any, member_names: string[],
+    watched?: Record<string, boolean>, has_writing_interval: boolean, next_version?: number,
   };
   export default data;
 }

@@ -14,6 +14,7 @@ const causes = {
 
 for (const [cause, [property, why, property_of_wrong_fix, events = '']] of Object.entries(causes)) {
   const verify = (status, version) => netsplit(status, ['verify', '--runs', status === 0 ? '300' : '50', write_test('app/api/causes/route.ts', `${events}
+    untested: ["app/api/causes/route.ts"],
     env: { STRIPE_SECRET_KEY: "sk_test_key", STRIPE_WEBHOOK_SECRET: "whsec_test", CAUSE: "${cause}", VERSION: "${version}" },`)]);
 
   test(`${cause}: the bug is found, with its cause and the user's lines`, () => {

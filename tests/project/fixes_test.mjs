@@ -46,6 +46,8 @@ const sql_credit = (db) => `await ${db}.query("UPDATE accounts SET credits = cre
 const sql_claimed_credit = `await transaction(async (tx) => { if (${sql_claim('tx')}) ${sql_credit('tx')} });`;
 const sql_sum = (lock) => sql_claimed_credit.replace('credits + 5"', () => `$1", [(await tx.query("SELECT * FROM accounts ${lock}")).rows[0].credits + 5]`);
 const sql_status = (db) => `await ${db}.query("UPDATE accounts SET plan = $1", [(await stripe.subscriptions.retrieve(object.id)).status]);`;
+const first_event = (db) => `if (!(await ${db}.processedEvent.count())) ${claim(db)};`;
+const sql_first_event = (db) => `if (!(await ${db}.query("SELECT FROM handled")).rowCount) ${sql_claim(db)};`;
 const account = 'db.from("accounts")';
 const read_account = `const { data: row } = await ${account}.select().single().throwOnError();`;
 const claim_row = 'const { data } = await db.from("handled").upsert({ id: event.id }, { ignoreDuplicates: true }).select().throwOnError();';
@@ -61,6 +63,8 @@ const cases = [
   { fix: 'prisma.other', wrong: `if (${claim('db')}) ${credit('db')}`, right: claimed_credit },
   { fix: 'prisma.handlesConcurrency', options: two_purchases, right: claimed_credit,
     wrong: claimed_credit.replace('{ increment: 5 }', '(await tx.user.findFirst()).credits + 5') },
+  { fix: 'prisma.phantom', options: two_purchases, wrong: first_event('db'),
+    right: `await db.$transaction(async (tx) => { ${first_event('tx')} }, { isolationLevel: "Serializable" });` },
   { fix: 'prisma.handlesReordering', options: two_changes, right: locked_retrieval,
     wrong: 'await db.user.update({ where, data: { status: (await stripe.subscriptions.retrieve(object.id)).status } });' },
   { fix: 'prisma.reportsFailures', wrong: 'db.user.update({ where, data: { plan: "PRO" } }).catch(console.error);',
@@ -71,6 +75,8 @@ const cases = [
   { fix: 'sql.handlesDuplicates', wrong: sql_credit('db'), right: sql_claimed_credit },
   { fix: 'sql.other', wrong: `if (${sql_claim('db')}) ${sql_credit('db')}`, right: sql_claimed_credit },
   { fix: 'sql.handlesConcurrency', options: two_purchases, wrong: sql_sum(''), right: sql_sum('FOR UPDATE') },
+  { fix: 'sql.phantom', options: two_purchases, wrong: sql_first_event('db'),
+    right: `await transaction(async (tx) => { await tx.query("SELECT FROM accounts FOR UPDATE"); ${sql_first_event('tx')} });` },
   { fix: 'sql.handlesReordering', options: two_changes, wrong: sql_status('db'),
     right: `await transaction(async (tx) => { await tx.query("SELECT FROM accounts FOR UPDATE"); ${sql_status('tx')} });` },
   { fix: 'sql.replaced', wrong: 'await db.query("UPDATE accounts SET api_key = gen_random_uuid()");',

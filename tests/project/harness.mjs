@@ -74,3 +74,24 @@ export async function POST(request: Request) {
 // The lines that the handler has printed in the test's own run.
 export const printed = (file, ...words) => netsplit(0, ['run', file, '--trace', '-', ...words]).split('\n')
   .filter((line) => line.startsWith('{"event"')).flatMap((line) => JSON.parse(line).output?.slice(0, -1).split('\n') ?? []);
+
+// Writes a route that uses pg, its schema, and a test in which two users call it. `query` returns the rows.
+export function write_sql_endpoint(schema, body, options = '', top = '') {
+  write('schema.sql', schema);
+  return write_endpoint(`import pg from "pg"; const pool = new pg.Pool({ max: 2 }); ${top}
+const query = async (sql, values, db = pool) => (await db.query(sql, values)).rows;
+export async function POST(request) {
+  const { user } = await request.json();
+  ${body}
+  return new Response("ok");
+}`, `schema: "schema.sql", requests: [{ body: { user: "ada" } }, { body: { user: "ben" } }], ${options}`);
+}
+
+export const broken = (file, ...words) => netsplit(1, ['verify', file, '--runs', '40', ...words]);
+
+// The sample is too small for the verdict "Done", but no property may fail or be left untested.
+export function passes(file) {
+  const report = netsplit(0, ['verify', file, '--runs', '80', '--allow-undecided']);
+  assert.match(report, /^(Done|Not finished: (at least|too few))/);
+  return report;
+}

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -57,6 +57,33 @@ test("neither a file nor a variable of the user's reaches the handler", async ()
   assert.doesNotMatch(trace, /-secret/);
 });
 
+test('an endless statement is named, and --memory leaves Node.js alone', async () => {
+  const file = handler('', 'await new pg.Pool().query("with recursive t(n) as (select 1 union all select n + 1 from t) select count(*) from t")');
+  assert.match(await output_of(['verify', file, '--memory', '512MiB']), /^Not tested: the statement "with recursive t.*does not end/);
+});
+
+for (const command of [['verify', 'test.ts'], ['new', 'other.ts', '--for', 'route.ts']]) {
+  test(`Ctrl-C while ${command[0]} starts leaves no folder`, async (t) => {
+    handler('', 'await new pg.Pool().query("select 1"); for (;;);');
+    const temporary = join(folder, `tmp ${command[0]}`);
+    mkdirSync(temporary);
+    const child = spawn(program, command, { ...options({ TMPDIR: temporary, MARKER: temporary }), detached: true });
+    t.after(() => child.kill('SIGKILL'));
+    await until(() => server_folders(temporary).length > 0 || !existsSync('/proc'));
+    const servers = server_folders(temporary);
+    process.kill(-child.pid, 'SIGINT');
+    assert.deepEqual(await once(child, 'exit'), [null, 'SIGINT']);
+    await until(() => readdirSync(temporary).length === 0 && !servers.some(({ path }) => existsSync(path)));
+  });
+}
+
+async function until(condition) {
+  for (let waited_ms = 0; !condition(); waited_ms += 20) {
+    assert.ok(waited_ms < 60_000, `still false: ${condition}`);
+    await sleep(20);
+  }
+}
+
 // The processes that have this variable are the loader and the shells that clean up after it.
 function server_folders(marker) {
   const read = (pid, name) => {
@@ -82,9 +109,6 @@ for (const signal of ['SIGINT', 'SIGKILL']) {
     const folders = server_folders(marker);
     assert.equal(folders.filter(({ is_used }) => is_used()).length, 2);
     process.kill(-child.pid, signal);
-    for (let waited_ms = 0; folders.some(({ path, is_used }) => existsSync(path) || is_used()); waited_ms += 50) {
-      assert.ok(waited_ms < 60_000, 'a server is left');
-      await sleep(50);
-    }
+    await until(() => !folders.some(({ path, is_used }) => existsSync(path) || is_used()));
   });
 }

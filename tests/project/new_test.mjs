@@ -140,6 +140,20 @@ test('a table that the migrations lack is guessed in a new file, and the verdict
   assert.match(netsplit(1, ['verify', file, '--runs', '60']), /wallets\.balance is [^]*Assumed .*test\.2\.sql is a guess/);
 });
 
+test("a field that may be null is sent, and a package of the project's own is run instead of stubbed", () => {
+  const file = generated(`import { db } from "@acme/store";
+    export async function POST(request) {
+      const { tag } = await request.json();
+      await db.query("insert into tags select $1::text where not exists (select from tags where name = $1)", [tag]);
+      return new Response();
+    }`, 'create table tags (name text);', {
+    'packages/store/package.json': '{ "name": "@acme/store", "main": "dist/index.js" }',
+    'packages/store/src/index.ts': `${pg} export { db };`,
+  });
+  assert.match(read(file), /tag: "tag_1"/);
+  assert.match(netsplit(1, ['verify', file, '--runs', '20']), /Why: tags has \{name=tag_1\}/);
+});
+
 test('a row that no placeholder can stand for is left to the user', () => {
   const file = generated(`${pg}
     export async function POST() {

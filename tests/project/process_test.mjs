@@ -73,16 +73,16 @@ test('a set in memory stops duplicates only in a long-lived process that never f
   assert.match(netsplit(1, ['verify', file('process: "long-lived",'), '--runs', '100']), /User\.credits is (0|10)/);
 });
 
-test('generated ids and times may differ, but a period that is extended twice may not', () => {
+test('generated ids and times may differ, but a duplicate must not move a deadline', () => {
   const verify = (status, until) => netsplit(status, ['verify', '--runs', '150', write_handler(`await prisma.$transaction(async (tx) => {
     await tx.user.update({ where: { id: "user_1" }, data: { status: "order-" + Date.now().toString(36) } });
     const old = await tx.payment.findFirst();
-    const createdAt = new Date(${until} + 600e3);
+    const createdAt = new Date(${until});
     if (old) await tx.payment.updateMany({ data: { createdAt } });
     else await tx.payment.create({ data: { sessionId: crypto.randomUUID(), amount: 1.5, userId: "user_1", createdAt } });
   });`)]);
   verify(0, 'Date.now()');
-  assert.match(verify(1, '(old?.createdAt.getTime() ?? Date.now())'), /Payment\.createdAt is "2026-01-01T00:2/);
+  assert.match(verify(1, 'Date.now() + 600e3'), /Payment\.createdAt was "2026-01-01T00:11.*a duplicate has replaced it/);
 });
 
 test("a replacement's calls are effects, which an idempotency key or the option ignore can excuse", () => {

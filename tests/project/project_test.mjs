@@ -49,9 +49,18 @@ test('a finding and a regression test of 0.6.0 still open', () => {
 
 // A change of the simulated nodes must not make them ask a question that such a file cannot answer.
 test('a finding with recorded answers still opens', () => {
-  const replay = netsplit(0, ['run', here('../released/project_finding_with_answers.json')]);
-  assert.match(replay, /violation reproduced[^]*users\.credits is 10/);
-  assert.doesNotMatch(replay, /differs from the counterexample/);
+  const differences = {
+    with_answers: /users\.credits is 10/,
+    redis: /redis\["stats:webhooks"\]/,
+    stripe: /POST \/v1\/subscriptions\/sub_1/,
+    format_2: /redis\.publish\(\)/,
+  };
+  for (const [name, difference] of Object.entries(differences)) {
+    const replay = netsplit(0, ['run', here(`../released/project_finding_${name}.json`)]);
+    assert.match(replay, /violation reproduced/);
+    assert.match(replay, difference);
+    assert.doesNotMatch(replay, /differs from the counterexample/);
+  }
 });
 
 test('no output replaces a file of the project', () => {

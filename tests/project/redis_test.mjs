@@ -35,7 +35,7 @@ test('a script is atomic, and the same commands without it are not', () => {
   const script = "redis.call('hset', KEYS[1], 'n', (redis.call('hget', KEYS[1], 'n') or 0) + 1)";
   assert.match(verify_ioredis(0, `await redis.eval("${script}", 1, "visits");`, options), /^Done: proved/);
   assert.match(verify_ioredis(1, 'await redis.hset("visits", "n", Number(await redis.hget("visits", "n")) + 1);', options),
-    /redis\["visits"\]\.value is \{n=1\}, but would be \{n=2\}[^]*redis\.hset\("visits", "n", "1"\) → 1\n +entries\["visits"\]\["n"\]: null → "1"/);
+    /redis\["visits"\]\.value\.n is 1, but would be 2[^]*redis\.hset\("visits", "n", "1"\) → 1\n +entries\["visits"\]\["n"\]: null → "1"/);
 });
 
 test('a script must release only the lock of its own request', () => {
@@ -45,7 +45,7 @@ test('a script must release only the lock of its own request', () => {
       await new Promise((resolve) => setTimeout(resolve, 1000));
       return void await redis.set("count", count + 1);
     } finally { await redis.eval("if ${condition} then redis.call('del', KEYS[1]) end", 1, "lock", user); }
-    throw new Error("busy");`, 'requests: [{ arguments: ["ada"] }, { arguments: ["bob"] }], faultModel: {},');
+    throw new Error("busy");`, 'requests: [{ arguments: ["ada"] }, { arguments: ["bob"] }], faultModel: {}, mayFail: true,');
   verify(0, "redis.call('get', KEYS[1]) == ARGV[1]");
   assert.match(verify(1, "redis.call('get', KEYS[1])"), /redis\["count"\]/);
 });
@@ -78,7 +78,7 @@ test('a lasting counter and a refusal with the status 200 are compared too, also
     const redis = new Redis({ url: "https://test.upstash.io", token: "test" });
     export async function act(user) { ${body} }`, `export: "act", process: "fresh", requests: ${requests}, faultModel: {},`)]);
   assert.match(verify('await redis.multi().incrby(user, 5).expire(user, 30 * 86400).exec();', '[{ arguments: ["ada"], repeats: true }]'),
-    /redis\["ada"\]\.value is "10", but would be "5"/);
+    /redis\["ada"\]\.value is 10, but would be 5/);
   assert.match(verify('if (await redis.get("seat")) return { ok: false }; await redis.set("seat", user); return { ok: true };',
     '[{ arguments: ["ada"] }, { arguments: ["bob"] }]'), /^Broken: handles_concurrency is violated[^]*succeeded is true, but would be false/);
 });
@@ -88,7 +88,7 @@ test('no lifetime excuses a key, except that of a lock which a crash has left to
     const redis = new Redis({ url: "https://test.upstash.io", token: "test", retry: false });
     export async function act(user) { ${body} }`, `export: "act", process: "fresh", requests: [{ arguments: ["u1"], repeats: true }], ${more}`)]);
   const count = 'await redis.multi().incr("calls:" + user).expire("calls:" + user, 60).set(user, "on").exec();';
-  assert.match(verify(1, count, 'faultModel: {},'), /redis\["calls:u1"\]\.value is "2"[^]*write: ignore: \["redis\.calls:\*"\]/);
+  assert.match(verify(1, count, 'faultModel: {},'), /redis\["calls:u1"\]\.value is 2,[^]*write: mayRepeat: \["redis\.calls:\*"\]/);
   verify(0, count, 'faultModel: {}, ignore: ["redis.calls:*"],');
   const locked = (expiry) => `if (!await redis.set("lock", "1", { nx: true, ${expiry} })) throw new Error("busy");
     await redis.set(user, "on"); await redis.del("lock");`;
@@ -98,7 +98,7 @@ test('no lifetime excuses a key, except that of a lock which a crash has left to
 
 test('ioredis sends a transaction again if its replies are lost', () => {
   assert.match(netsplit(1, ['verify', '--runs', '60', write_endpoint(`import Redis from "ioredis"; const redis = new Redis();
-    export async function POST() { await redis.multi().incr("used").expire("used", 60).exec(); return new Response(); }`)]), /is "2", but would be "1"/);
+    export async function POST() { await redis.multi().incr("used").expire("used", 60).exec(); return new Response(); }`)]), /is 2, but would be 1/);
 });
 
 test('a key may expire between two requests of a reference run', () => {
@@ -115,6 +115,6 @@ test('Powertools 2.35.0 runs a function twice if its record has no deadline', ()
     ${setup}
     export const pay = makeIdempotent(async () => ${charge()}, { persistenceStore: new CachePersistenceLayer({ client }), config });`,
   `${options} faultModel: {},`)]);
-  assert.match(verify(1, ''), /Why: POST bank\.example\/charges\(\) has .*\n.*\n.*\n +No fault[^]*:lock"/);
+  assert.match(verify(1, ''), /No fault[^]*:lock"[^]*calls of POST bank\.example\/charges.*: 1 → 2/);
   verify(0, 'config.registerLambdaContext({ getRemainingTimeInMillis: () => 900_000 });');
 });

@@ -65,13 +65,13 @@ test('a statement that waits for a connection keeps its own line', () => {
   assert.match(verify(1, pg.replace('Pool()', 'Pool({ max: 1 })'), body), /route\.ts:3: pool\.query\(select coins[^]*route\.ts:4: pool\.query\(select 1/);
 });
 
-test("a response's Location is compared, and a pass names a deadlock", () => {
+test("a response's Location is compared, and a deadlock that nothing handles is a finding", () => {
   const redirect = `await pool.query("update wallets set coins = coins + 1");
     return Response.redirect("https://example.com/" + (await pool.query("select coins from wallets")).rows[0].coins);`;
   assert.match(verify(1, pg, redirect), /request \d\.location is "https:..example.com.2"/);
   const upgrade = `const db = await pool.connect();
     for (const sql of ["begin", "select from wallets for share", "update wallets set coins = coins + 1", "commit"]) await db.query(sql);`;
-  assert.match(verify(0, pg, upgrade), /^Assumed .*a request may fail with a deadlock/m);
+  assert.match(verify(1, pg, upgrade), /gets the status 500[^]*deadlock detected[^]*^Assumed .*a request may fail with a deadlock/m);
 });
 
 test('two single statements can both run before either commits', () => {

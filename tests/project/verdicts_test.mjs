@@ -46,6 +46,14 @@ test('independent purchases may be applied in either order, unless the test says
     /✗ handles_reordering/);
 });
 
+test("another provider's events keep their order if they name one subscription, and not if they are two orders", () => {
+  const file = (events) => write_handler(`await crm.add(await request.json(), { idempotencyKey: request.headers.get("content-length") });`,
+    { top: 'import { crm } from "crm";', options: `replace: { crm: stub() }, faultModel: {}, events: [${events}],` });
+  const payments = ['a', 'bb'].map((id) => `{ body: { type: "paid", data: { id: "${id}", subscription_id: "s" } } }`);
+  assert.match(verify(1, file(payments)), /✗ handles_reordering/);
+  verify(0, file([1, 22].map((id) => `{ body: { id: ${id} }, headers: { "x-shopify-topic": "orders/paid" } }`)));
+});
+
 test('events of unknown types keep their order', () => {
   const events = 'events: [{ body: { kind: "paid", data: { id: "a" } } }, { body: { kind: "canceled", data: { id: "b" } } }],';
   assert.match(verify(1, write_handler(`await prisma.user.update({ where: ${user}, data: { status: (await request.json()).kind } });`,
@@ -74,11 +82,13 @@ test('a late event must not undo a newer call, even if that call may repeat', ()
   assert.match(report, /✗ handles_reordering.*\n.*subscription\.created.* takes effect after .*subscription\.deleted/);
 });
 
-test('two emails may overtake each other if they may repeat', () => {
-  verify(0, write_handler('await mail.send({ subject: (await request.json()).type });', {
+test('two emails may overtake each other only if the test accepts that', () => {
+  const file = (line) => write_handler('await mail.send({ subject: (await request.json()).type });', {
     top: 'import { mail } from "mail";',
-    options: 'replace: { mail: stub() }, mayRepeat: ["mail"], faultModel: {}, events: ["customer.subscription.created", "customer.subscription.deleted"],',
-  }));
+    options: `replace: { mail: stub() }, mayRepeat: ["mail"], faultModel: {}, events: ["customer.subscription.created", "customer.subscription.deleted"], ${line}`,
+  });
+  assert.match(verify(1, file('')), /takes effect after[^]*write: mayReorder: \["mail\.mail\.send\(\)"\]/);
+  verify(0, file('mayReorder: ["mail.mail.send()"],'));
 });
 
 test('the response to a duplicate may say so, but must have the stored id', () => {
@@ -143,21 +153,30 @@ test('an unsupported database is named at once, and no stub hides it', () => {
   assert.match(netsplit(2, ['new', 'other.netsplit.ts', '--for', 'route.ts']), /uses Firestore .*which Netsplit does not support/);
   assert.match(verify(3, file), /^Not tested: route\.ts:2: Netsplit does not support Firestore/);
   write('store.ts', 'import mongoose from "mongoose"; export const save = async () => mongoose;');
-  assert.match(verify(0, write_endpoint('import { save } from "./store"; export async function POST() { await save(); return new Response(); }',
-    'replace: { "./store": { save: stub() } },')), /Assumed .*keeps with Mongoose is not tested/);
+  assert.match(verify(3, write_endpoint('import { save } from "./store"; export async function POST() { await save(); return new Response(); }',
+    'replace: { "./store": { save: stub() } },')), /^Not finished: .*\.\/store \(the test replaces this module, which uses Mongoose\)/);
 });
 
-test('no report and no saved file has a secret, and the handler can still compare one', () => {
+test('no report and no saved file has a secret, and the handler has its real value', () => {
   const [key, password, token] = [`sk_live_${'4eC39HqLyjWDarjt'.repeat(2)}`, 'hunter', 'f00dfeed1234'];
   const file = write_endpoint(`import { post } from "client";
     export async function POST(request) {
       if (request.headers.get("authorization") !== "Bearer " + process.env.CRON) return new Response("", { status: 401 });
-      console.log(process.env.KEY, process.env.URL, process.env.TOKEN_MS);
+      console.log(process.env.KEY, process.env.URL, process.env.PLAN, process.env.PLAN.slice(0, 3));
       await post(process.env.URL, { headers: { Authorization: "Token " + ["op", "en", "sesame"].join("") }, key: "${key}" });
       return new Response();
-    }`, `env: { KEY: "${key}", URL: "postgres://shop:${password}@db.example/shop", CRON: "${token}", TOKEN_MS: "604800000" }, replace: { client: stub() },
+    }`, `env: { KEY: "${key}", URL: "postgres://shop:${password}@db.example/shop", CRON: "${token}", PLAN: "pro_monthly" }, replace: { client: stub() },
     requests: [{ headers: { authorization: "Bearer ${token}" }, repeats: true }],`);
   const report = verify(1, file, '--out', 'bug.json', '--markdown', 'report.md');
-  assert.match(report, /✗ handles_duplicates[^]*sk_live_x+\d postgres:\/\/shop:x+@.* 604800000/);
-  for (const text of [report, read('bug.json'), read('report.md')]) assert.doesNotMatch(text, new RegExp([key, password, token, 'opensesame'].join('|')));
+  assert.match(report, /✗ handles_duplicates[^]*x+\d+ postgres:\/\/shop:x+@.* x+\d+ pro\n/);
+  for (const text of [report, read('bug.json'), read('report.md')]) assert.doesNotMatch(text, new RegExp([key, password, token, 'opensesame', 'pro_monthly'].join('|')));
+});
+
+test('a property cannot decide by the mask of a secret', () => {
+  const file = (column) => write_handler(`await prisma.user.update({ where: ${user}, data: { status: process.env.PLAN } });`, {
+    options: 'env: { STRIPE_SECRET_KEY: "sk_test_key", STRIPE_WEBHOOK_SECRET: "whsec_test", PLAN: "pro_monthly" }, faultModel: {},',
+    more: `export const always = { free: ({ parts }) => parts.db.rows("User").some((row) => row.${column}?.startsWith("pro")) ? "It is pro." : undefined };`,
+  });
+  assert.match(verify(3, file('status')), /^Not tested: a property reads User\.status, whose value counts as a secret/);
+  verify(0, file('id'));
 });

@@ -15,13 +15,15 @@ const own_key =
   'Give each request a key of its own and write it with one SET, instead of changing a shared value.';
 const supabase_function = 'Move the writes into one database function, and call it with rpc().';
 
+const no_row_lock = 'A check that finds no row does not stop another request from adding one.';
+
 const calls = {
   handlesReordering: ordered_call,
   reportsFailures: awaited,
   failsCleanly: retried_call,
 };
 
-/** @type {Record<string, Record<string, string>>} The entry `other` is for the causes that are not listed. */
+/** @type {Record<string, Record<string, string>>} advice.mjs chooses the entry. */
 export const fixes = {
   prisma: {
     handlesDuplicates:
@@ -33,6 +35,9 @@ export const fixes = {
     handlesConcurrency:
       'Let the database decide instead of reading first: use increment, a unique key, or an updateMany ' +
       'with the condition in its where, and check its count.',
+    phantom:
+      `${no_row_lock} Add a unique key if the rows are equal. Otherwise check and create in one $transaction ` +
+      'with the isolationLevel Serializable, and repeat it after the error P2034.',
     reportsFailures: awaited,
     replaced:
       'Store the generated value only if there is none yet, with an updateMany whose where requires null.',
@@ -50,6 +55,9 @@ export const fixes = {
       'and the condition in it. If you must read first, or the condition is about other rows, first read them ' +
       'with FOR UPDATE, in a transaction. ' +
       'A query that finds no row locks nothing, so lock the parent row before an INSERT.',
+    phantom:
+      `${no_row_lock} Add a unique or an exclusion constraint, and insert with ON CONFLICT DO NOTHING. ` +
+      'Or lock the parent row with FOR UPDATE before the check, in one transaction with the INSERT.',
     reportsFailures: awaited,
     replaced:
       'Store the generated value only if there is none yet, with an UPDATE whose condition requires NULL.',

@@ -4,7 +4,9 @@
 import project from 'netsplit:data';
 import { private_random } from './determinism.js';
 import { call_part, current_site, host, shortened } from './host.js';
+import { input_place, origin_of } from './inputs.js';
 import { masked } from './secrets.js';
+import { note_reached } from './sites.js';
 
 /** @typedef {import('../servers/postgres_session.mjs').Statement} Statement */
 /** @typedef {import('../servers/postgres_steps.mjs').Reply} Reply */
@@ -52,7 +54,6 @@ function summary_of({ results, table }) {
 function note_in_report(reply, { site, text, summarise = summary_of }) {
   if (!host.request) return;
   const { report } = host.request;
-  host.request.has_drawn ||= reply.has_drawn;
   report.written.push(...reply.written);
   const call = `${site?.callee}(${text})${site?.place ? ` in ${site.place}` : ''}`;
   if (reply.error) {
@@ -97,12 +98,19 @@ export class Connection {
     // A library ends a transaction while the latest call in the project's code is still its last query.
     const is_end = /^(commit|rollback)$/i.test(text) && !current_site()?.callee.endsWith('query');
     const { site = is_end ? transaction.site : current_site() } = call;
+    const { place, given, record } = input_place('statement');
     const inputs = {
-      transaction_ms: transaction.time_ms,
-      statement_ms: host.now_ms,
-      seed: private_random('database'),
+      transaction_ms: given('transaction_time') ?? transaction.time_ms,
+      statement_ms: given('statement_time') ?? host.now_ms,
+      is_exact: given('statement_time') !== undefined || undefined,
+      seed: given('number_seed') ?? given('id_seed') ?? private_random('database'),
     };
-    const payload = { statement: this.#in_session(statement), inputs };
+    const payload = {
+      statement: this.#in_session(statement),
+      inputs,
+      serials: given('serials'),
+      origin: { ...origin_of(), place },
+    };
     const fields = {
       sql: shortened(masked(text)),
       _connection: this.#name,
@@ -115,6 +123,9 @@ export class Connection {
     );
     this.#is_held = Boolean(reply?.is_held);
     if (failure) throw new Error(failure);
+    for (const [kind, value] of Object.entries(reply.inputs ?? {}))
+      record(/** @type {import('../comparison/inputs.mjs').Kind} */ (kind), value);
+    reply.reached?.forEach(note_reached);
     this.#settings = reply.settings ?? this.#settings;
     this.#transaction = reply.status === 'I' ? undefined : transaction;
     note_in_report(reply, { ...call, site, text });

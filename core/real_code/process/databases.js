@@ -1,4 +1,4 @@
-// The clients of databases that Netsplit does not run.
+// The clients of databases, above all of those that Netsplit does not run.
 
 /** @type {[string, RegExp][]} Each expression matches the name of a package, and the calls of its replacement. */
 export const unsupported_databases = [
@@ -16,5 +16,11 @@ export const unsupported_databases = [
 /** @param {string} name  of a package or of a call */
 export const database_of = (name) =>
   unsupported_databases.find(([, expression]) => expression.test(name))?.[0];
+
+const supported_clients =
+  /^(pg|postgres|knex|kysely|drizzle-orm|@prisma\/client|@neondatabase\/serverless|@vercel\/(postgres|kv)|@supabase\/supabase-js|(io|@upstash\/)?redis)(\/|$)/;
+
+/** @param {string} name  of a package */
+export const is_store = (name) => supported_clients.test(name) || database_of(name) !== undefined;
 
 export const database_advice = 'the supported databases are PostgreSQL and Redis';

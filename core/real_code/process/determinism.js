@@ -1,7 +1,9 @@
 // The clock, the random numbers and the timers of a process. The clock starts at the time that comes
-// with a request, and advances by a millisecond with each event, or to the end of a timer.
+// with a request, and advances by a millisecond with each event, or to the end of a timer. In a
+// reference run, inputs.js replaces the readings and the draws with recorded ones.
 
 import { current_site, host, next_id, start_ms } from './host.js';
+import { input } from './inputs.js';
 import { own_place_in } from './sites.js';
 import { never_ms } from './start_time.js';
 
@@ -52,30 +54,31 @@ function stream_of(seed, place) {
 export const private_random = (purpose) =>
   next_word(stream_of(host.request?.seed ?? 0, `${purpose} ${current_site()?.place}`)) / 2 ** 32;
 
-function drawing_place() {
-  if (host.request) host.request.has_drawn = true;
-  return current_site()?.place ?? '';
+/** @type {(size: number) => string} */
+function random_hex(size) {
+  const stream = stream_of(host.request?.seed ?? 0, current_site()?.place ?? '');
+  return Buffer.from(Array.from({ length: size }, () => next_word(stream))).toString('hex');
 }
 
 /** @type {<T extends ArrayBufferView>(array: T) => T} */
 export function fill_random(array) {
-  const stream = stream_of(host.request?.seed ?? 0, drawing_place());
-  const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
-  for (let i = 0; i < bytes.length; ++i) bytes[i] = next_word(stream);
+  const hex = input('bytes', () => random_hex(array.byteLength));
+  Buffer.from(array.buffer, array.byteOffset, array.byteLength).write(hex, 'hex');
   return array;
 }
 
 // A seed is 1000 times the number of the delivery, plus that of the request. Consecutive deliveries draw
 // from opposite halves, so that a duplicate flips each coin the other way.
-Math.random = () => {
-  const [seed, place] = [host.request?.seed ?? 0, drawing_place()];
+function random_number() {
+  const [seed, place] = [host.request?.seed ?? 0, current_site()?.place ?? ''];
   const half = (next_word(stream_of(seed % 1000, place)) + Math.floor(seed / 1000)) % 2;
   const stream = stream_of(seed, place);
   return (half + (next_word(stream) * 2 ** 20 + (next_word(stream) >>> 12)) / 2 ** 52) / 2;
-};
+}
+Math.random = () => input('number', random_number);
 
 const NativeDate = Date;
-NativeDate.now = () => host.now_ms;
+NativeDate.now = () => input('clock', () => host.now_ms);
 globalThis.Date = new Proxy(NativeDate, {
   construct: (target, given, subclass) =>
     Reflect.construct(target, given.length > 0 ? given : [NativeDate.now()], subclass),
@@ -176,6 +179,9 @@ AbortSignal.timeout = (delay_ms) => {
   return controller.signal;
 };
 
+// A timer of this length can outlast a call only if a fault has delayed that call.
+const timeout_ms_min = 1000;
+
 /** @param {number} id */
 export function fire_timer(id) {
   const timer = timers.get(id);
@@ -185,14 +191,24 @@ export function fire_timer(id) {
   timer.due_ms = host.now_ms + timer.delay_ms;
   if (timer.repeats) idle_ticks += 1;
   else timers.delete(id);
+  const { request } = timer;
+  const is_waiting = host.calls.values().some((call) => call.request === request);
+  if (request && is_waiting && !timer.repeats && timer.delay_ms >= timeout_ms_min)
+    request.has_timed_out = true;
   timer.run();
 }
 
-/** @param {unknown} request */
-export const has_timer_of = (request) =>
-  [...timers.values()].some(
-    (timer) => timer.request === request && timer.has_ref && !timer.repeats,
-  );
+export const has_armed_timer = () => armed.size > 0;
+
+/** @type {(request: unknown, counts_intervals: boolean) => boolean} */
+export const has_timer_of = (request, counts_intervals) =>
+  timers
+    .values()
+    .some((timer) =>
+      timer.repeats
+        ? counts_intervals && !timer.is_housekeeping
+        : timer.request === request && timer.has_ref,
+    );
 
 /**
  * Tells the simulator which timers to set and to cancel. A run must end, so an idle process stops its

@@ -9,16 +9,16 @@ import { is_in_package } from './sites.js';
 const log_lines_max = 100; // for one event
 const real_process = netsplitRunner.process;
 
-/** @param {boolean} is_error */
+/** @param {'error' | 'warning'} [level] */
 const printer =
-  (is_error) =>
+  (level) =>
   (/** @type {unknown[]} */ ...values) => {
     const line = values
       .map((value) => (typeof value === 'string' ? value : shown(value)))
       .join(' ');
     const error = values.find((value) => value instanceof Error);
-    if (is_error && host.request)
-      host.request.report.error = (error ? place_of(error.stack ?? '') : '') + line;
+    if (level && host.request)
+      host.request.report[level] = (error ? place_of(error.stack ?? '') : '') + line;
     if (host.commands.length < log_lines_max) host.commands.push({ log: masked(line) });
   };
 const ignore = () => {};
@@ -54,8 +54,8 @@ export const process = {
     ],
     { bigint: () => BigInt(performance.now()) * 1_000_000n },
   ),
-  stdout: { write: printer(false) },
-  stderr: { write: printer(true), fd: 2 },
+  stdout: { write: printer() },
+  stderr: { write: printer('error'), fd: 2 },
   nextTick: real_process.nextTick,
 };
 
@@ -68,10 +68,11 @@ const replaced = {
   // An open channel would keep the event loop busy, and only some versions of Node.js have the others.
   ...all_as('MessageChannel BroadcastChannel EventSource navigator localStorage', undefined),
   console: {
-    ...all_as('log info debug dir table trace group', printer(false)),
-    error: printer(true),
+    ...all_as('log info debug dir table trace group', printer()),
+    error: printer('error'),
     // A package warns of deprecations, which explain no failure.
-    warn: (/** @type {unknown[]} */ ...values) => printer(!is_in_package())(...values),
+    warn: (/** @type {unknown[]} */ ...values) =>
+      printer(is_in_package() ? undefined : 'warning')(...values),
     ...all_as('time timeEnd groupEnd assert', ignore),
   },
 };

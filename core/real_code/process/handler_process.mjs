@@ -13,6 +13,7 @@ import { InputError } from '../project/input.mjs';
 
 const runner = realpathSync(fileURLToPath(new URL('runner.mjs', import.meta.url)));
 const event_s_max = 10;
+const heap_mb_max = 1024;
 
 export class HandlerProcess {
   #child = spawn(
@@ -21,6 +22,7 @@ export class HandlerProcess {
       '--permission',
       `--allow-fs-read=${runner}`,
       '--no-warnings',
+      `--max-old-space-size=${heap_mb_max}`,
       // Most objects live only as long as one heap, and optimised code would not outlive their classes.
       ...[
         '--min-semi-space-size=64',
@@ -115,6 +117,8 @@ export class HandlerProcess {
   #reason_for_end() {
     if (this.#child.killed)
       return `the code runs for more than ${event_s_max} s without waiting; look for an endless loop`;
+    if (this.#log.includes('out of memory'))
+      return `the code needs more than ${heap_mb_max} MB of memory; look for an endless loop`;
     const error = this.#log.split('\n').find((line) => /error/i.test(line)) ?? this.#log;
     return `the handler's process has ended: ${error}`;
   }

@@ -3,12 +3,12 @@
 import project from 'netsplit:data';
 import { routes } from 'netsplit:routes';
 import { refuse } from './host.js';
-import { NextRequest } from './next.js';
+import { NextRequest, must_await } from './next.js';
 import { call_node_handler } from './node_handlers.js';
 import { define_deno, served } from './served.js';
 
 /** @typedef {import('./incoming.js').Incoming} Incoming */
-/** @typedef {{ status: number, body: string, location?: string }} Reply */
+/** @typedef {{ status: number, body: string, location?: string, cookies?: string[] }} Reply */
 
 /** @type {{ module: Record<string, any>, server?: typeof served[0] }[]} */
 const loaded = [];
@@ -31,13 +31,19 @@ const is_app = (value) => is_express(value) || typeof value?.fetch === 'function
 /** @type {(handler: any, incoming: Incoming) => Promise<Reply>} */
 async function call_fetch_handler(handler, { url, method, headers, body, params }) {
   const request = new NextRequest(url, { method, headers, body: body || undefined });
-  // Next.js has passed the parameters as a promise since version 15.
   const response = await (handler.fetch
     ? handler.fetch(request, process.env, { waitUntil() {} })
-    : handler(request, { params: Object.assign(Promise.resolve(params), params) }));
+    : handler(request, {
+        params: Object.assign(Promise.resolve(params), !must_await() && params),
+      }));
   if (!(response instanceof Response)) throw new Error('the handler returns no Response');
   const location = response.headers.get('location') ?? undefined;
-  return { status: response.status, body: await response.text(), location };
+  return {
+    status: response.status,
+    body: await response.text(),
+    location,
+    cookies: response.headers.getSetCookie(),
+  };
 }
 
 /** @param {Incoming} incoming */

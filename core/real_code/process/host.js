@@ -1,8 +1,9 @@
 // The process's connection to the simulator (core/real_code/simulation/process_node.js).
 //
-// Events:    { request, number, now, seed, explains, day, shift }   { call, result }   { call, failure }   { timer }
-// Commands:  { call, to, message, fields, payload, is_http }   { timer, delay_ms }   { cancel }
-//            { respond, response }   { log }   { refusal }
+// Events:    { request, number, now, seed, explains, day, shift, inputs, lapse_ms }
+//            { call, result }   { call, failure }   { timer }; any of these may also have `now`
+// Commands:  { call, to, message, fields, payload, origin, is_http }   { timer, delay_ms }   { cancel }
+//            { respond, response, origin }   { reached }   { log }   { refusal }
 
 import { masked } from './secrets.js';
 import { causes, current_site, own_place_in, packages_in } from './sites.js';
@@ -13,24 +14,32 @@ export { current_site, start_ms };
 /** @typedef {import('./sites.js').Site} Site */
 /**
  * @typedef {object} ActiveRequest
+ * @property {number} id  among the requests of its process
  * @property {number} number
  * @property {number} seed
  * @property {boolean} explains  it belongs to a reference run
  * @property {number} [day]  since the first request
  * @property {number} [shift]  of the event's date, in seconds
  * @property {Map<string, Int32Array>} streams  of random numbers, by the line that draws them
- * @property {boolean} [has_drawn]  a random number, here or in the database
+ * @property {import('../comparison/inputs.mjs').Inputs} given  the inputs that it must get
+ * @property {import('./inputs.js').InputLog} log  the inputs that it has got
  * @property {string} [latest_place]  of a call in the project's own code
  * @property {Headers} [headers]
  * @property {Record<string, any>} [user]  who is signed in
  * @property {Map<string, string>} failed_calls  each with the name of its effect, or "" for a call to a store
  * @property {boolean} [has_retried]  a call has failed, and has succeeded later
+ * @property {boolean} [has_timed_out]  a timer has fired while it was waiting for a call
+ * @property {boolean} [is_idle]  it only loads the modules, so that their intervals run
+ * @property {boolean} [has_conflict]  a deadlock or a serialization failure has aborted a transaction
+ * @property {string[]} cookies  that it has set through Next.js
+ * @property {[action: string, response: Response][]} reads  its GET requests with a query
  * @property {(() => unknown)[]} after  to run after the response
  * @property {Report} report  for a verdict "not tested", and for the gaps of other verdicts
  */
 /**
  * @typedef {object} Report
  * @property {string} [error]  the latest one that the handler has met or logged
+ * @property {string} [warning]  the latest one that the project's own code has logged
  * @property {string[]} written  the table of each write
  * @property {{ table: string, text: string }[]} misses  the statements that have found no row
  * @property {{ table: string, text: string, offset?: number, why: string }[]} updates
@@ -138,8 +147,11 @@ export const with_others_unsupported = (name, members, advice) =>
 
 /** @type {(value: any, depth?: number) => string} A value as a finding shows it. */
 export function shown(value, depth = 0) {
-  if (value instanceof Error) return `${value.name}: ${value.message.replace(/\s+/g, ' ').trim()}`;
-  if (typeof value === 'function') return '…';
+  if (typeof value === 'function') return value.toJSON ? shown(value.toJSON(), depth) : '…';
+  if (value instanceof Error) {
+    const cause = value.cause instanceof Error && depth === 0 ? ` (${shown(value.cause, 1)})` : '';
+    return `${value.name}: ${value.message.replace(/\s+/g, ' ').trim()}${cause}`;
+  }
   if (typeof value === 'string') return JSON.stringify(shortened(masked(value), 40));
   if (typeof value !== 'object' || value === null) return String(value);
   if (typeof value.toJSON === 'function') return JSON.stringify(value);
@@ -156,20 +168,20 @@ export const shortened = (text, length_max = 150) =>
 
 /**
  * Sends a request to a part. The promise never rejects, and has the event that ends the call.
- * @param {{ to: string, message: string, fields: Record<string, any>, payload?: unknown, is_http?: boolean }} request
+ * @param {{ to: string, message: string, fields: Record<string, any>, payload?: unknown, origin?: object, is_http?: boolean }} request
  * @param {Site | undefined} site
  * @param {string} text  the arguments, as a finding shows them
  * @returns {Promise<{ call: number, result?: any, failure?: string }>}
  */
 export function call_part({ fields, ...request }, site, text) {
   const call = next_id();
-  const origin = {
+  const labels = {
     '_#at': site?.offset ?? 0,
     '_#as': [shortened(site?.callee || request.to), shortened(masked(text))],
   };
   if (host.request) host.request.report.calls += 1;
   if (request.message === 'Perform') host.request?.report.effects.push(fields.action);
-  host.commands.push({ call, ...request, fields: { ...fields, ...origin } });
+  host.commands.push({ call, ...request, fields: { ...fields, ...labels } });
   return new Promise((settle) =>
     host.calls.set(call, {
       settle,
@@ -189,7 +201,13 @@ export const scoped_key = (service, key) =>
 
 /**
  * What a reference run must know about a call to a service, in order to compare the order of calls.
- * @type {(service: string, object?: string) => object | undefined}
+ * @type {(service: string, object: string | undefined, action: string, argument: any) => object | undefined}
  */
-export const call_notes = (service, object) =>
-  host.request?.explains ? { service, object, request: host.request.number } : undefined;
+export function call_notes(service, object, action, argument) {
+  if (!host.request?.explains) return undefined;
+  const request = host.request.number;
+  const fields = [argument].flat()[0];
+  const id = fields?.constructor === Object && (fields.id ?? Object.values(fields)[0]);
+  const has_id = typeof id === 'string' || typeof id === 'number';
+  return { service, object: object ?? (has_id ? `${action} ${id}` : undefined), request };
+}

@@ -40,12 +40,16 @@ function signature_headers(number, body, is_from_stripe) {
   );
 }
 
+/** @type {(event: { created: number }, shift?: number) => string} Stripe indents its JSON. */
+const stripe_body = (event, shift = 0) =>
+  JSON.stringify({ ...event, created: event.created + shift }, null, 2);
+
 /** @type {(number: number, active: import('./host.js').ActiveRequest) => Promise<Incoming>} */
 export async function incoming_request(number, active) {
   const { events, requests } = test.options;
   const stripe_event = project.stripe.events[number - 1];
   const given = stripe_event
-    ? { body: { ...stripe_event, created: stripe_event.created + (active.shift ?? 0) } }
+    ? { body: stripe_body(stripe_event, active.shift) }
     : (requests ?? events)[number - 1];
   const { route, method, path, export: name } = project.targets[number - 1];
   const body = typeof given.body === 'string' ? given.body : (JSON.stringify(given.body) ?? '');

@@ -1,7 +1,8 @@
 // Routes each outgoing request to a simulated service. No request reaches a real host.
 
 import project from 'netsplit:data';
-import { call_notes, call_part, refuse, scoped_key, shown } from './host.js';
+import { call_notes, call_part, host, refuse, scoped_key, shown } from './host.js';
+import { origin_of } from './inputs.js';
 import { neon_response } from './neon.js';
 import { postgrest_response } from './postgrest/index.js';
 import { upstash_response } from './upstash.js';
@@ -31,6 +32,31 @@ function parsed(text) {
   }
 }
 
+/** @type {(method: string, url: URL) => [pattern: string, response: unknown] | undefined} */
+const stated_for = (method, url) =>
+  Object.entries(test.options.responses ?? {}).find(([pattern]) =>
+    matches(pattern, `${method} ${url.origin}${url.pathname}`),
+  );
+
+/** @type {(value: any) => boolean} */
+const is_object = (value) => value?.constructor === Object;
+
+/** @type {(value: any, update: any) => unknown} */
+function updated(value, update) {
+  if (!is_object(value)) return value;
+  const fields = Object.entries(update).map(([name, one]) => [
+    name,
+    is_object(one) && is_object(value[name]) ? updated(value[name], one) : one,
+  ]);
+  return { ...value, ...Object.fromEntries(fields) };
+}
+
+/** @param {unknown} stated */
+function response_of(stated) {
+  if (stated instanceof Response) return stated;
+  return typeof stated === 'string' ? new Response(stated) : Response.json(stated ?? null);
+}
+
 /** @type {(request: Outgoing, pattern: string, stated: unknown) => Promise<Response>} Each request other than a GET is an effect. */
 async function stated_response({ method, url, headers, body, site }, pattern, stated) {
   // Where the test's route has a star, a segment with a digit may be a generated id, so it counts as an argument.
@@ -47,12 +73,27 @@ async function stated_response({ method, url, headers, body, site }, pattern, st
   // A POST to an address that does not end with an id creates an object, and changes none.
   const has_object =
     method !== 'POST' || id_segment.test(address.replace(/\/$/, '').replace(/^.*(?=\/)/, ''));
-  const _notes = call_notes(url.host, has_object ? address + url.search : undefined);
+  // An action such as /campaigns/c1/pause changes the object before it.
+  const parent = address.replace(/\/[^/]*\/?$/, '');
+  const owner = id_segment.test(parent.replace(/^.*(?=\/)/, '')) ? parent : undefined;
+  const _notes = call_notes(
+    url.host,
+    has_object ? address + url.search : owner,
+    action,
+    parsed(body),
+  );
+  const _update =
+    has_object && is_object(parsed(body)) && stated_for('GET', url) ? [address, body] : undefined;
+  const is_updated = ['PUT', 'PATCH', 'POST'].some((other) => stated_for(other, url));
   const request =
     method === 'GET'
-      ? { message: 'Read', fields: { action } }
-      : { message: 'Perform', fields: { action, id, idempotencyKey, _notes } };
-  const { failure } = await call_part(
+      ? { message: 'Read', fields: { action, _address: is_updated ? address : undefined } }
+      : {
+          message: 'Perform',
+          fields: { action, id, idempotencyKey, _notes, _update },
+          origin: origin_of(),
+        };
+  const { failure, result: updates } = await call_part(
     { to: 'services', is_http: true, ...request },
     site ?? { offset: 0, place: '', callee: 'fetch' },
     [`${method} ${address}`, body && shown(parsed(body))].filter(Boolean).join(', '),
@@ -67,11 +108,10 @@ async function stated_response({ method, url, headers, body, site }, pattern, st
   if (failure) return Response.json({ error: 'Try again later.' }, { status: parseInt(failure) });
   const result =
     typeof stated === 'function' ? await stated({ url, headers, body: parsed(body) }) : stated;
-  return result instanceof Response
-    ? result
-    : typeof result === 'string'
-      ? new Response(result)
-      : Response.json(result ?? null);
+  if (method !== 'GET') return response_of(result);
+  const response = response_of((updates ?? []).map(parsed).reduce(updated, result));
+  if (url.search) host.request?.reads.push([action, response]);
+  return response;
 }
 
 /** @type {Service} */
@@ -79,9 +119,7 @@ export async function send(request) {
   const { method, url, site } = request;
   if (url.hostname === 'api.stripe.com') return stripe_response(request);
   const route = `${method} ${url.origin}${url.pathname}`;
-  const stated = Object.entries(test.options.responses ?? {}).find(([pattern]) =>
-    matches(pattern, route),
-  );
+  const stated = stated_for(method, url);
   if (stated) return stated_response(request, ...stated);
   if (url.hostname.endsWith('.upstash.io') && project.uses_redis) return upstash_response(request);
   if (request.headers.has('neon-connection-string')) return neon_response(request);

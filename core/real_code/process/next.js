@@ -1,9 +1,16 @@
 // The modules of Next.js that a route handler imports.
 
+import project from 'netsplit:data';
 import './fetch.js';
 import { host, refuse, with_others_unsupported } from './host.js';
 
 const ignore = () => {};
+
+/** @type {(name: string | { name: string, value: string }, value?: string) => void} */
+function set_cookie(name, value) {
+  const text = typeof name === 'string' ? `${name}=${value}` : `${name.name}=${name.value}`;
+  host.request?.cookies.push(text);
+}
 
 /**
  * No later request carries a cookie that the handler sets.
@@ -18,14 +25,21 @@ function cookies_of(headers) {
     get,
     has: (/** @type {string} */ name) => Boolean(get(name)),
     getAll: () => all,
-    set: ignore,
-    delete: ignore,
+    set: set_cookie,
+    delete: (/** @type {any} */ cookie) => set_cookie(cookie.name ?? cookie, ''),
   };
 }
 
+class NextURL extends URL {
+  clone() {
+    return new NextURL(this.href);
+  }
+}
+
 export class NextRequest extends Request {
+  #url = new NextURL(this.url);
   get nextUrl() {
-    return new URL(this.url);
+    return this.#url;
   }
   get cookies() {
     return cookies_of(this.headers);
@@ -40,28 +54,67 @@ class NextResponse extends Response {
   static json = (...given) =>
     Object.setPrototypeOf(Response.json(...given), NextResponse.prototype);
   /** @type {(url: string | URL, options?: any) => Response} */
-  static redirect = (url, options = 307) =>
-    new NextResponse(null, {
-      status: options.status ?? options,
-      headers: { location: String(url) },
-    });
+  static redirect = (url, options = {}) => {
+    const { status = 307, headers } =
+      typeof options === 'number' ? { status: options, headers: {} } : options;
+    const response = new NextResponse(null, { status, headers });
+    response.headers.set('location', new URL(url).href);
+    return response;
+  };
 }
+
+/** The functions of next/navigation end a handler with this error. */
+class Navigation extends Error {
+  /**
+   * @param {number} status
+   * @param {string} [location]
+   */
+  constructor(status, location) {
+    super(location ? 'NEXT_REDIRECT' : `NEXT_HTTP_ERROR_FALLBACK;${status}`);
+    this.digest = location ? `NEXT_REDIRECT;replace;${location};${status};` : this.message;
+    this.reply = { status, body: '', location };
+  }
+}
+
+/** @type {(error: unknown) => import('./handlers.js').Reply} Throws any other error again. */
+export function reply_for_navigation(error) {
+  if (error instanceof Navigation) return error.reply;
+  throw error;
+}
+
+/** @type {(status: number) => (location?: string) => never} */
+const navigating = (status) => (location) => {
+  throw new Navigation(status, status < 400 ? location : undefined);
+};
+
+/** @type {(read: (...given: unknown[]) => unknown) => (...given: unknown[]) => Promise<unknown>} */
+const unstable_cache =
+  (read) =>
+  async (...given) => {
+    host.request?.report.assumptions.push('unstable_cache() never returns a stale result');
+    return read(...given);
+  };
 
 /** @param {string} name */
 const current_request = (name) =>
   host.request ?? refuse(`${name}() outside a request`, 'call it in the handler');
 
+export const must_await = () => Number(project.next_version) >= 16;
+
 /**
- * Since version 15, these functions return promises, and before that the values themselves.
+ * Version 15 has made the headers, the cookies and the parameters promises, which still had the
+ * members of their values. Since version 16, they must be awaited.
  * @type {(value: any) => unknown}
  */
-const value_or_promise = (value) =>
-  new Proxy(Promise.resolve(value), {
+function value_or_promise(value) {
+  if (must_await()) return Promise.resolve(value);
+  return new Proxy(Promise.resolve(value), {
     get(promise, name) {
       const owner = name in promise ? promise : value;
       return typeof owner[name] === 'function' ? owner[name].bind(owner) : owner[name];
     },
   });
+}
 
 const after = (/** @type {any} */ task) =>
   void current_request('after').after.push(typeof task === 'function' ? task : () => task);
@@ -73,7 +126,26 @@ const modules = {
     headers: () => value_or_promise(current_request('headers').headers),
     cookies: () => value_or_promise(cookies_of(current_request('cookies').headers)),
   },
-  'next/cache': { revalidatePath() {}, revalidateTag() {}, unstable_noStore() {} }, // no page is cached here
+  // Nothing is cached here.
+  'next/cache': {
+    revalidatePath: ignore,
+    revalidateTag: ignore,
+    updateTag: ignore,
+    unstable_noStore: ignore,
+    unstable_cache,
+  },
+  'next/navigation': {
+    redirect: navigating(307),
+    permanentRedirect: navigating(308),
+    unauthorized: navigating(401),
+    forbidden: navigating(403),
+    notFound: navigating(404),
+    RedirectType: { push: 'push', replace: 'replace' },
+    /** @param {unknown} error */
+    unstable_rethrow(error) {
+      if (error instanceof Navigation) throw error;
+    },
+  },
 };
 
 /** @param {string} name */

@@ -56,6 +56,7 @@ export const exchange = ({ url, method, headers, body }, listener) =>
           status: response.statusCode ?? 0,
           body: await text(response),
           location: response.headers.location,
+          cookies: response.headers['set-cookie'],
         }),
       )
       .on('error', reject)

@@ -1,7 +1,10 @@
 // The server's side of a connection to Redis. It answers the handshake and queues a transaction
 // itself, and sends all else to core/real_code/simulation/real_redis.js, one command at a time.
 
+import project from 'netsplit:data';
 import { call_part, current_site, host, refuse, replace_advice, shown } from './host.js';
+import { generated, origin_of } from './inputs.js';
+import { perform } from './replacements.js';
 import { bulk, read_frame, readable } from './resp.js';
 
 /** @typedef {import('./host.js').Site} Site */
@@ -60,9 +63,20 @@ export async function call_redis(request, site) {
     ? commands.map((words) => words.map(readable).join(' ')).join('; ')
     : shown_words(commands[0].slice(1)).join(', ');
   const callee = site?.callee.toLowerCase().endsWith(`.${name}`) ? site.callee : `redis.${name}`;
+  if (name === 'publish' && !watched && project.publishes) {
+    const [channel, message] = commands[0].slice(1).map(readable);
+    await perform('redis.publish', [], [{ channel, message }], site);
+    return { reply: ':1\r\n' };
+  }
   const report = host.request?.report;
+  const may_read_clock = commands.some(
+    ([command, script]) =>
+      /^(TIME|EVALSHA)/.test(command) || (command.startsWith('EVAL') && /time/i.test(script)),
+  );
+  const now_ms = may_read_clock ? generated('clock', () => host.now_ms) : host.now_ms;
+  const payload = { ...request, now_ms, origin: origin_of() };
   const { result, failure } = await call_part(
-    { to: 'redis', message: 'Execute', fields: {}, payload: { ...request, now_ms: host.now_ms } },
+    { to: 'redis', message: 'Execute', fields: {}, payload },
     { offset: 0, place: '', ...site, callee },
     text,
   );

@@ -20,9 +20,21 @@ export function current_site() {
   return { offset: project.file_offsets[file] + offset, place: `${file}:${line}`, callee };
 }
 
+/** @type {Set<string>} */
+const reached = new Set();
+/** @type {string[]} Those that the simulator does not know yet. */
+export const newly_reached = [];
+
+/** @param {string} id  of a call or a function; see project/watched_calls.mjs */
+export function note_reached(id) {
+  if (project.watched?.[id] && !reached.has(id)) newly_reached.push(id);
+  reached.add(id);
+}
+
 /** @param {Mark} mark */
 function enter(mark) {
   const request = causes.getStore()?.request;
+  note_reached(`${mark[0]}:${mark[2]}`);
   if (request) request.latest_place = `${mark[0]}:${mark[1]}`;
   causes.enterWith({ request, mark });
   return [];
@@ -50,21 +62,27 @@ const marked_queries = new WeakSet();
 
 Object.assign(globalThis, { netsplitEnter: enter, netsplitLeave: leave });
 
+/** @type {Map<number, string>} All heaps have the same bundle. */
+const origins = netsplitShared.getOrInsertComputed('origins', () => new Map());
+
 /** @type {(line: number) => string} The project's line or the package at a line of the bundle. */
 function origin_of(line) {
   /** @type {[number, string][]} */
   const starts = project.package_lines;
-  const name = starts.findLast(([start]) => start <= line)?.[1];
-  return project.own_lines[line] ?? (name ? `node_modules/${name}` : '');
+  return origins.getOrInsertComputed(line, () => {
+    const name = starts.findLast(([start]) => start <= line)?.[1];
+    return project.own_lines[line] ?? (name ? `node_modules/${name}` : '');
+  });
 }
 
 // The frames of Node.js would differ between a first execution and a replay.
 Error.stackTraceLimit = 30;
+const runtime_frames_max = 10; // between the caller and a function of this folder
 Error.prepareStackTrace = (error, frames) => {
   const own = frames.filter((frame) => frame.getFileName() === 'process.js');
-  const origins = new Set(own.map((frame) => origin_of(frame.getLineNumber() ?? 0)));
-  origins.delete('');
-  return [Error.prototype.toString.call(error), ...origins].join('\n    at ');
+  const names = new Set(own.map((frame) => origin_of(frame.getLineNumber() ?? 0)));
+  names.delete('');
+  return [Error.prototype.toString.call(error), ...names].join('\n    at ');
 };
 
 /** @type {(stack: unknown) => string[]} */
@@ -73,8 +91,16 @@ const origins_in = (stack) => String(stack).split('\n    at ').slice(1);
 /** @type {(origin: string) => boolean} */
 const is_package = (origin) => origin.startsWith('node_modules/');
 
-/** Whether the innermost code that is running is that of a package. */
-export const is_in_package = () => is_package(origins_in(new Error().stack)[0] ?? '');
+/** The project's line or the package whose code is running. */
+export function innermost_origin() {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = runtime_frames_max;
+  const { stack } = new Error();
+  Error.stackTraceLimit = stackTraceLimit;
+  return origins_in(stack)[0] ?? '';
+}
+
+export const is_in_package = () => is_package(innermost_origin());
 
 /** @type {(stack?: string) => string[]} The packages whose code is running, from the innermost. */
 export const packages_in = (stack = new Error().stack) =>

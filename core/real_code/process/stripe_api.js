@@ -2,6 +2,7 @@
 
 import project from 'netsplit:data';
 import { call_part, host, refuse, scoped_key, shown, start_ms } from './host.js';
+import { input_place, origin_of } from './inputs.js';
 import { test } from './replacements.js';
 import {
   apply_request,
@@ -9,8 +10,10 @@ import {
   kind_in,
   kinds,
   limit_of,
+  obstacles_of,
   parsed_route,
   serial_suffix,
+  subscription_with,
 } from './stripe_objects.js';
 
 /** @typedef {Record<string, any>} StripeObject */
@@ -43,7 +46,7 @@ function retrieved(kind, id, url, state, site) {
   if (id === undefined) {
     const status = url.searchParams.get('status');
     const filters = parameters.filter(
-      ([name, value]) => !/^(limit$|expand)/.test(name) && value !== 'all',
+      ([name, value]) => !/^(limit$|starting_after$|expand)/.test(name) && value !== 'all',
     );
     const is_known = (/** @type {string} */ name) =>
       all.length === 0 || all.some((one) => /^(string|boolean)$/.test(typeof one[name]));
@@ -59,10 +62,12 @@ function retrieved(kind, id, url, state, site) {
         filters.every(([name, value]) => String(one[name]) === value) &&
         (status || kind !== 'subscription' || one.status !== 'canceled'),
     );
+    const begin = 1 + data.findIndex((one) => one.id === url.searchParams.get('starting_after'));
+    const end = begin + Number(url.searchParams.get('limit') ?? 10);
     found = {
       object: 'list',
-      data: data.slice(0, Number(url.searchParams.get('limit') ?? 10)),
-      has_more: false,
+      data: data.slice(begin, end),
+      has_more: end < data.length,
       url: url.pathname,
     };
   } else if (found && url.pathname.endsWith('/line_items')) {
@@ -87,13 +92,13 @@ const error_response = (status, error) =>
 
 /**
  * The objects after the latest event and the handler's own requests, and the object of the last request.
- * @param {{ _version: number, _updates: [string, string][], _serial?: number }} account
+ * @param {{ _version: number, _updates: [route: string, fields: string, serial?: number][] }} account
  */
-function replayed({ _version, _updates, _serial = 0 }) {
+function replayed({ _version, _updates }) {
   const state = { ...project.stripe.states[_version - 1] };
-  const objects = _updates.map(([route, fields], i) =>
+  const objects = _updates.map(([route, fields, serial], i) =>
     apply_request(state, route, JSON.parse(fields), {
-      serial: _serial + i + 1,
+      serial: serial ?? i + 1,
       created: start_ms / 1000,
       stated: test.options.responses?.[route],
     }),
@@ -137,20 +142,28 @@ export async function stripe_response({ method, url, headers, body, site }) {
     method === 'GET'
       ? (collection in kinds || `POST /v1/${collection}` in responses) &&
         (action ?? 'line_items') === 'line_items'
-      : (is_update || status) && (is_created || id in all);
+      : (is_update || status) && (is_created || id in all || subscription_with(all, id));
   if (stated === undefined && !is_simulated)
     refuse(`the request ${route} to Stripe`, response_advice(route), site);
   const request = host.request;
   const limit = method === 'GET' ? undefined : limit_of(route, fields, all, request?.day ?? 0);
+  const precondition = obstacles_of(route, fields, project.stripe.states);
   const _notes = is_update
     ? { sets: id }
     : request?.explains
       ? { object: id, request: request.number }
       : undefined;
   const idempotencyKey = scoped_key('stripe', headers.get('idempotency-key'));
+  const { given, record } = input_place('stripe');
+  const replayed_inputs = { _version: given('version'), _serial: given('object_serial') };
   const { result, failure } = await (method === 'GET'
     ? call_part(
-        { to: 'stripe', message: 'Get', is_http: true, fields: { id: id ?? '', _all: true } },
+        {
+          to: 'stripe',
+          message: 'Get',
+          is_http: true,
+          fields: { id: id ?? '', _all: true, ...replayed_inputs },
+        },
         site,
         id ? shown(id) : '…',
       )
@@ -166,12 +179,20 @@ export async function stripe_response({ method, url, headers, body, site }) {
             _all: true,
             _notes,
             _quota: limit?.quota,
+            _obstacles: precondition?.obstacles,
+            ...replayed_inputs,
           },
+          origin: origin_of(),
         },
         site,
         shown(fields),
       ));
+  if (failure === 'wrong status') return error_response(400, { ...precondition?.error });
   if (failure) return failure_response(failure, limit?.error);
+  if (project.stripe.states.length > 1 && (method === 'GET' || id !== undefined))
+    record('version', result._version);
+  if (method !== 'GET' && id === undefined)
+    record('object_serial', result._updates.at(-1)[2] ?? result._updates.length);
   const { state, last } = replayed(result);
   if (method !== 'GET') {
     if (action && !status) return Response.json(stated);

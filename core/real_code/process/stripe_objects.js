@@ -56,7 +56,9 @@ export function is_plain_update(route, fields) {
   return (
     id !== undefined &&
     !action &&
-    (method === 'DELETE' || (collection in kinds && !Object.keys(fields).some(adds)))
+    (method === 'DELETE' ||
+      ((collection in kinds || collection === 'subscription_items') &&
+        !Object.keys(fields).some(adds)))
   );
 }
 
@@ -113,6 +115,84 @@ export function limit_of(route, fields, state, day) {
       };
 }
 
+/**
+ * Stripe refuses some requests while their object has a certain status. Returns the versions of the
+ * objects with such a status and the requests that lead to one, for comparison/ledger.js.
+ * @type {(route: string, fields: Fields, states: Record<string, StripeObject>[]) =>
+ *   { obstacles: import('../comparison/ledger.js').Obstacles, error: { code?: string, message: string } } | undefined}
+ */
+export function obstacles_of(route, fields, states) {
+  const { method, collection, id, action } = parsed_route(route);
+  /** @type {(test: (status: string) => boolean, after: string) => import('../comparison/ledger.js').Obstacles} */
+  const obstacles = (test, after) => ({
+    versions: states.flatMap((state, i) =>
+      !fields.id && state[id] && test(state[id].status) ? [i + 1] : [],
+    ),
+    after,
+    id: fields.id,
+  });
+  const code = 'payment_intent_unexpected_state';
+  if (collection === 'payment_intents' && action === 'cancel') {
+    return {
+      obstacles: obstacles(
+        (status) => ['succeeded', 'canceled'].includes(status),
+        route.replace(/cancel$/, 'capture'),
+      ),
+      error: {
+        code,
+        message: `The payment ${id} has succeeded or is canceled, so it cannot be canceled.`,
+      },
+    };
+  }
+  if (collection === 'payment_intents' && action === 'capture') {
+    return {
+      obstacles: obstacles(
+        (status) => status !== 'requires_capture',
+        route.replace(/capture$/, 'cancel'),
+      ),
+      error: {
+        code,
+        message: `The payment ${id} can be captured only with the status requires_capture.`,
+      },
+    };
+  }
+  const is_allowed = Object.keys(fields).every((name) =>
+    /^(id$|metadata|cancellation_details|expand)/.test(name),
+  );
+  if (method !== 'POST' || collection !== 'subscriptions' || !id || action || is_allowed)
+    return undefined;
+  return {
+    obstacles: obstacles((status) => status === 'canceled', route.replace('POST', 'DELETE')),
+    error: {
+      message: 'A canceled subscription can only update its cancellation_details and metadata.',
+    },
+  };
+}
+
+/** @type {(state: Record<string, StripeObject>, item: string | undefined) => StripeObject | undefined} */
+export const subscription_with = (state, item) =>
+  Object.values(state).find((one) =>
+    one.items?.data?.some((/** @type {StripeObject} */ { id }) => id === item),
+  );
+
+/** @type {(state: Record<string, StripeObject>, route: string, fields: Fields) => StripeObject | undefined} */
+function change_item(state, route, fields) {
+  const { method, id } = parsed_route(route);
+  const subscription = state[fields.subscription] ?? subscription_with(state, id);
+  if (!subscription) return undefined;
+  const index = subscription.items?.data.findIndex(
+    (/** @type {StripeObject} */ one) => one.id === id,
+  );
+  if (method !== 'POST' || !(index >= 0))
+    return void (state[subscription.id] = { ...subscription, _unknown: route });
+  const nested = Object.entries(fields).map(([name, value]) => [
+    name.replace(/^\w+/, `items[${index}][$&]`),
+    value,
+  ]);
+  state[subscription.id] = with_fields(subscription, Object.fromEntries(nested), state);
+  return state[subscription.id].items.data[index];
+}
+
 /** @type {(object: StripeObject, fields: Fields, state: Record<string, StripeObject>) => StripeObject} */
 function with_fields(object, fields, state) {
   const result = JSON.parse(JSON.stringify(object));
@@ -148,6 +228,8 @@ function with_fields(object, fields, state) {
 export function apply_request(state, route, fields, { serial, created, stated }) {
   const { method, collection, id: id_in_path, action, status } = parsed_route(route);
   const object = kind_in(collection);
+  const item = collection === 'subscription_items' && !action && change_item(state, route, fields);
+  if (item) return item;
   if (id_in_path === undefined) {
     // An id that the test already has keeps its meaning, so that events and rows can refer to it.
     const id =

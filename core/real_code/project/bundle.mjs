@@ -6,6 +6,7 @@ import { dirname, join, resolve } from 'node:path';
 import { with_call_sites } from './call_sites.mjs';
 import { is_for_deno, map_deno_imports } from './deno_imports.mjs';
 import {
+  declared_version,
   files_read,
   folders_above,
   InputError,
@@ -17,6 +18,7 @@ import {
 import { generated, is_library, provide_platform, replace_modules, runtime } from './modules.mjs';
 import { provide_prisma } from './prisma_modules.mjs';
 import { adapt_queued_calls } from './queued_calls.mjs';
+import { provide_workspaces } from './workspaces.mjs';
 import { database_of } from '../process/databases.js';
 
 /**
@@ -30,14 +32,14 @@ import { database_of } from '../process/databases.js';
  * @property {(build: any) => void} [setup]  may resolve the imports that would get an installed package
  * @property {typeof import('../test_file/probes.mjs').with_probes} [instrument]  for the trials of `new`
  */
-/** @typedef {{ name: string, source: string, chains: import('./call_sites.mjs').Chain[] }} OwnFile */
+/** @typedef {{ name: string, source: string } & import('./call_sites.mjs').Outline} OwnFile */
 /**
  * @typedef {object} Bundle
  * @property {string} code  the body of a function, which process/runner.mjs calls
  * @property {OwnFile[]} own_files  those of the project itself, in the order of their names
  * @property {Set<string>} clients  some of "prisma", "supabase", "postgrest", "sql", "redis" and "stripe"
  * @property {string[]} databases  the unsupported database clients that the project's own files import
- * @property {string[]} assumptions
+ * @property {Map<string, string>} replaced_stores  the database client of each own module that the test replaces
  * @property {BundleData} data
  */
 /**
@@ -45,7 +47,9 @@ import { database_of } from '../process/databases.js';
  * @property {Record<number, string>} own_lines  the file and line of each line that comes from an own file
  * @property {[number, string][]} package_lines  the line at which each package's code begins, or other code with no name
  * @property {boolean} uses_redis
+ * @property {boolean} publishes  messages through Redis, which are effects
  * @property {boolean} uses_deno
+ * @property {number} [next_version]  the major version of Next.js, if package.json names one
  */
 
 /** @param {string} path */
@@ -128,8 +132,8 @@ function load_files(build, tools, { root, test_file, instrument, on_postgres }, 
     if (path === test_file || !/\.[cm]?[jt]sx?$/.test(path)) return undefined;
     const [name, source] = [relative_path(root, path), read_source(path)];
     if (source.includes('/rest/v1')) note('postgrest');
-    const { code, chains } = with_call_sites(tools, name, source);
-    files.push({ name, source, chains });
+    const { code, ...outline } = with_call_sites(tools, name, source);
+    files.push({ name, source, ...outline });
     return { contents: instrument?.(tools, name, code) ?? code, loader: 'default' };
   });
 }
@@ -176,18 +180,19 @@ export async function bundle_project(tools, project, absent = []) {
   for (const file of settings.filter(is_file)) files_read.add(file);
   /** @type {Set<string>} */
   const clients = new Set();
-  /** @type {string[]} */
-  const assumptions = [];
+  /** @type {Map<string, string>} */
+  const replaced_stores = new Map();
   /** @type {OwnFile[]} */
   const own_files = [];
   const for_deno = routes.filter((route) => is_for_deno(tools, route));
   const setup = (/** @type {any} */ build) => {
     provide_project(build, project, for_deno);
-    if (replaced.length > 0) replace_modules(build, tools, project, used, assumptions);
+    if (replaced.length > 0) replace_modules(build, tools, project, used, replaced_stores);
     if (for_deno.length > 0) map_deno_imports(build, routes[0]);
     provide_prisma(build, tools, project.prisma_schema, clients);
     provide_platform(build, tools, absent);
     adapt_queued_calls(build);
+    provide_workspaces(build, root);
     project.setup?.(build);
     load_files(build, tools, project, own_files, clients);
   };
@@ -264,13 +269,16 @@ export async function bundle_project(tools, project, absent = []) {
       own_lines: own_lines_of(lines, JSON.parse(map.text), own_files),
       package_lines,
       uses_redis: clients.has('redis'),
+      publishes:
+        clients.has('redis') && own_files.some(({ source }) => source.includes('.publish(')),
       uses_deno: for_deno.length > 0,
+      next_version: declared_version([root], 'next'),
     },
     databases: own
       .flatMap(([, { imports }]) =>
         imports.map((/** @type {any} */ one) => one.original ?? one.path),
       )
       .filter(database_of),
-    assumptions: [...new Set(assumptions)].sort(),
+    replaced_stores,
   };
 }

@@ -1,5 +1,6 @@
 // Reads the user's files, and reports what is wrong in them.
 
+import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 
@@ -16,6 +17,10 @@ export const is_folder = (path) => existsSync(path) && statSync(path).isDirector
 /** @type {(folder: string, path: string) => string} */
 export const relative_path = (folder, path) => relative(folder, path).split(sep).join('/');
 
+/** @type {(bytes: Buffer) => string} Only a byte-order mark tells UTF-16 from UTF-8. */
+const encoding_of = (bytes) =>
+  ({ fffe: 'utf-16le', feff: 'utf-16be' })[bytes.toString('hex', 0, 2)] ?? 'utf-8';
+
 /**
  * The text keeps its lines and columns, but has no control characters, and no line that would read
  * as a marker of core/run/script_bundle.h.
@@ -23,11 +28,23 @@ export const relative_path = (folder, path) => relative(folder, path).split(sep)
  */
 export function read_source(path) {
   files_read.add(resolve(path));
-  return readFileSync(path, 'utf8')
-    .replace(/^\uFEFF/, '')
-    .replaceAll('\r\n', '\n')
+  const bytes = readFileSync(path);
+  return new TextDecoder(encoding_of(bytes))
+    .decode(bytes)
+    .replace(/\r\n?/g, '\n')
     .replace(/[^\n\t\P{Cc}]/gu, ' ')
     .replace(/^\/\/# /gm, '//  ');
+}
+
+/** @param {string} path  of a file whose every character matters */
+export function read_exactly(path) {
+  const text = read_source(path);
+  const bytes = readFileSync(path);
+  if (encoding_of(bytes) !== 'utf-8' || isUtf8(bytes)) return text;
+  const line = text.slice(0, text.indexOf('\uFFFD')).split('\n').length;
+  throw new InputError(
+    `${relative_path('', path)}:${line}: the file is not UTF-8; save it as UTF-8`,
+  );
 }
 
 /**
@@ -44,6 +61,20 @@ export const project_root = (file) =>
   folders_above(file).find((folder) => is_file(join(folder, 'package.json'))) ??
   folders_above(file).find((folder) => existsSync(join(folder, 'supabase'))) ??
   dirname(resolve(file));
+
+/** @type {(places: string[], names: string) => number | undefined} In the nearest package.json that has one. */
+export function declared_version(places, names) {
+  const files = places
+    .flatMap((place) => folders_above(join(place, 'package.json')))
+    .map((folder) => join(folder, 'package.json'))
+    .filter(is_file);
+  const expression = new RegExp(String.raw`"(?:${names})"\s*:\s*"[\^~>= ]*(\d+)`);
+  const version = files
+    .values()
+    .map((file) => expression.exec(read_source(file)))
+    .find(Boolean);
+  return version ? Number(version[1]) : undefined;
+}
 
 /**
  * Rethrows the failure of a build as its first error.

@@ -6,7 +6,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { configured, drizzle_sql } from './drizzle_schema.mjs';
 import { folders_above, InputError, is_file, is_folder, project_root } from './input.mjs';
-import { read_source, relative_path } from './input.mjs';
+import { read_exactly, read_source, relative_path } from './input.mjs';
 
 /** @typedef {import('./tools.mjs').Tools} Tools */
 /** @typedef {{ file: string, sql: string, is_generated?: boolean }} Migration */
@@ -20,9 +20,13 @@ const other_folders = ['', 'src', 'db', 'src/db', 'lib/db', 'database', 'sql']
   .map((parent) => join(parent, 'migrations'))
   .concat('drizzle', 'supabase', 'db', 'src/db', 'lib/db', 'database', 'sql', 'scripts', '.');
 
-/** @type {(folder: string) => string[]} */
+/** @type {(folder: string) => string[]} Without hidden files, such as the "._001.sql" of macOS. */
 const paths_in = (folder) =>
-  is_folder(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
+  (is_folder(folder) ? readdirSync(folder) : [])
+    .filter((name) => !name.startsWith('.'))
+    .map((name) => join(folder, name));
+
+const is_sql = (/** @type {string} */ path) => /\.sql$/i.test(path);
 
 /** @type {(folder: string, tool: string) => string | undefined} */
 const config_of = (folder, tool) =>
@@ -44,12 +48,13 @@ function sql_files(folder) {
     return tags.map(([, tag]) => join(folder, `${tag}.sql`));
   }
   const undoes = (/** @type {string} */ file) =>
-    /^U[\d._]+__|\.(down|undo)\./.test(basename(file)) ||
+    /^U[\d._]+__/.test(basename(file)) ||
+    /\.(down|undo)\./i.test(basename(file)) ||
     (file.endsWith('down.sql') && is_file(file.replace(/down\.sql$/, 'up.sql')));
   return paths_in(folder)
     .sort((a, b) => (sort_key(basename(a)) < sort_key(basename(b)) ? -1 : 1))
     .flatMap((path) => [path, join(path, 'migration.sql'), join(path, 'up.sql')])
-    .filter((file) => file.endsWith('.sql') && is_file(file) && !undoes(file));
+    .filter((file) => is_sql(file) && is_file(file) && !undoes(file));
 }
 
 /** @type {(folder: string) => void} */
@@ -64,7 +69,7 @@ function refuse_scripts(folder) {
 function read_migration(file) {
   if (!is_file(file)) throw new InputError(`cannot find the migration ${relative_path('', file)}`);
   const marker = /^--\s*(?:(?:migrate:|\+goose |\+migrate )(up|down)\b|(up|down) migration\s*$)/i;
-  const lines = read_source(file).split('\n');
+  const lines = read_exactly(file).split('\n');
   const directions = lines.map((line) => marker.exec(line)?.slice(1).join('').toLowerCase());
   if (!directions.includes('up')) return { file, sql: lines.join('\n') };
   let direction = 'up';
@@ -83,7 +88,7 @@ function read_folder(folder) {
 
 /** @type {(path: string) => Migration[]} For the option schema. */
 export function named_migrations(path) {
-  const found = path.endsWith('.sql') ? [read_migration(path)] : read_folder(path);
+  const found = is_sql(path) ? [read_migration(path)] : read_folder(path);
   if (found.length > 0) return found;
   const expected = 'expected a SQL file, a folder of SQL files or a Prisma schema';
   throw new InputError(`schema: ${relative_path('', path)}: ${expected}; ${dump_advice}`);

@@ -7,7 +7,12 @@ import { dirname, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { imports_in, nodes_of } from './call_sites.mjs';
 import { read_source } from './input.mjs';
-import { database_advice, database_of, unsupported_databases } from '../process/databases.js';
+import {
+  database_advice,
+  database_of,
+  is_store,
+  unsupported_databases,
+} from '../process/databases.js';
 
 /** @typedef {import('./bundle.mjs').Project} Project */
 
@@ -15,7 +20,7 @@ export const runtime = fileURLToPath(new URL('../process', import.meta.url));
 // RegExp.escape writes some spaces as \uXXXX, which the filters of esbuild do not accept.
 export const escaped = (/** @type {string} */ text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 export const is_library = (/** @type {string} */ path) =>
-  path.includes(`${sep}node_modules${sep}`) || path.startsWith(runtime);
+  path.includes(`${sep}node_modules${sep}`) || path.startsWith(dirname(runtime) + sep);
 export const from_runtime = (/** @type {string} */ file) =>
   `require(${JSON.stringify(`./${file}`)})`;
 
@@ -43,6 +48,8 @@ const refused_packages = [
   ['queues', /^(bull|bullmq|bee-queue|pg-boss|amqplib|kafkajs)$/],
   ['WebSocket', /^ws$/],
 ];
+
+const id_packages = /^(nanoid|uuid|uuidv7|ulidx?|cuid|@paralleldrive\/cuid2|@bugsnag\/cuid)$/;
 
 /** @type {(name: string, importer: string) => object} */
 function built_in_module(name, importer) {
@@ -95,6 +102,16 @@ export function provide_platform(build, tools, absent) {
       return exporting(`{ ...${neon}, Pool: ${pg}.Pool, Client: ${pg}.Client }`);
     },
   );
+  build.onResolve(
+    { filter: id_packages },
+    async (/** @type {any} */ { path, importer, kind, resolveDir, pluginData }) => {
+      if (pluginData === 'own' || is_library(importer)) return undefined;
+      const found = await build.resolve(path, { kind, resolveDir, pluginData: 'own' });
+      if (!found.path) return undefined;
+      const module = `require(${JSON.stringify(found.path)})`;
+      return exporting(`${from_runtime('inputs.js')}.with_recorded_ids(${module})`);
+    },
+  );
   provide(/^@hono\/node-server$/, () => exporting(from_runtime('served.js')));
   for (const [name, filter] of refused_packages)
     provide(filter, (path) =>
@@ -113,8 +130,8 @@ export function provide_platform(build, tools, absent) {
   }));
 }
 
-/** @type {(build: any, tools: import('./tools.mjs').Tools, project: Project, used: Set<string>, assumptions: string[]) => void} */
-export function replace_modules(build, tools, { replaced, test_file = '' }, used, assumptions) {
+/** @type {(build: any, tools: import('./tools.mjs').Tools, project: Project, used: Set<string>, stores: Map<string, string>) => void} */
+export function replace_modules(build, tools, { replaced, test_file = '' }, used, stores) {
   const replacement = (/** @type {string} */ name) => {
     used.add(name);
     return replacement_of(name);
@@ -154,16 +171,9 @@ export function replace_modules(build, tools, { replaced, test_file = '' }, used
         pluginData: 'own',
       });
       const name = path ? names_by_path.get(path) : undefined;
-      const database =
-        name &&
-        path.includes(sep) &&
-        imports_in(nodes_of(tools, path, read_source(path)))
-          .map(database_of)
-          .find(Boolean);
-      if (database)
-        assumptions.push(
-          `the data that ${name} keeps with ${database} is not tested, because the test replaces that module`,
-        );
+      const is_own = name && path.includes(sep) && !is_library(path);
+      const client = is_own && imports_in(nodes_of(tools, path, read_source(path))).find(is_store);
+      if (name && client) stores.set(name, database_of(client) ?? client);
       return name && replacement(name);
     },
   );

@@ -6,13 +6,14 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import {
-  folders_above,
+  declared_version,
   InputError,
   is_file,
   is_folder,
   read_source,
   relative_path,
 } from './input.mjs';
+import { workspace_folders } from './workspaces.mjs';
 
 /** @typedef {import('./tools.mjs').Tools} Tools */
 /** @typedef {{ query: (statement: any) => Promise<any> }} Client */
@@ -39,9 +40,11 @@ import {
  * @property {number} version  the major version of Prisma that the project is written for
  */
 
+const nesting_max = 3;
+
 /** @type {(path: string) => string[]} */
 function schema_files(path) {
-  if (!is_folder(path)) return is_file(path) && !/\.(sql|ts)$/.test(path) ? [path] : [];
+  if (!is_folder(path)) return is_file(path) && !/\.(sql|ts)$/i.test(path) ? [path] : [];
   return readdirSync(path)
     .filter((name) => name !== 'node_modules' && !name.startsWith('.'))
     .sort()
@@ -72,21 +75,34 @@ function is_one_schema(path) {
   return is_file(path) || schema_files(path).filter(has_datasource).length === 1;
 }
 
+/** @type {(folder: string, depth: number) => string[]} Those that have a configuration or a schema. */
+function nested_folders(folder, depth) {
+  const entries = readdirSync(folder, { withFileTypes: true });
+  const has_file = entries.some(({ name }) => /^(prisma\.config\.\w+|schema\.prisma)$/.test(name));
+  const is_project = entries.some(({ name }) => name === 'package.json');
+  if (depth > 0 && is_project) return []; // it is another one
+  const inner = entries
+    .filter(
+      (entry) =>
+        depth < nesting_max && entry.isDirectory() && !/^(\.|node_modules$)/.test(entry.name),
+    )
+    .map(({ name }) => join(folder, name))
+    .sort();
+  return [
+    ...(has_file && !is_generated(folder) ? [folder] : []),
+    ...inner.flatMap((one) => nested_folders(one, depth + 1)),
+  ];
+}
+
 /** @type {(root: string) => string | undefined} In a monorepo, another package has the schema. */
 function find_schema(root) {
-  const packages = folders_above(join(root, 'package.json'))
-    .slice(0, 3)
-    .map((folder) => join(folder, 'packages'))
-    .filter(is_folder)
-    .flatMap((folder) =>
-      readdirSync(folder)
-        .sort()
-        .map((name) => join(folder, name)),
-    );
-  for (const folder of [root, join(root, 'src'), ...packages]) {
-    const found = usual_places(folder).find(is_one_schema);
-    if (found) return found;
-  }
+  const first_in = (/** @type {string[]} */ folders) =>
+    folders.values().flatMap(usual_places).find(is_one_schema);
+  const has_manifest = is_file(join(root, 'package.json'));
+  return (
+    first_in([root, join(root, 'src'), ...workspace_folders(root)]) ??
+    first_in(has_manifest ? nested_folders(root, 0) : [])
+  );
 }
 
 const obsolete = /^The datasource property `\w+` is no longer supported/;
@@ -137,16 +153,6 @@ const field_of = ({ name, dbName, type, isUpdatedAt, hasDefaultValue }) => ({
   has_default: hasDefaultValue,
 });
 
-/** @type {(places: string[]) => number} The version in the nearest package.json that has one. */
-function declared_version(places) {
-  const folders = places.flatMap((place) => folders_above(join(place, 'package.json')));
-  for (const file of folders.map((folder) => join(folder, 'package.json')).filter(is_file)) {
-    const version = /"(?:@prisma\/client|prisma)"\s*:\s*"[\^~>= ]*(\d+)/.exec(read_source(file));
-    if (version) return Number(version[1]);
-  }
-  return 6;
-}
-
 /**
  * Returns null if the project has no Prisma schema.
  * @param {Tools} tools
@@ -194,7 +200,7 @@ export function read_prisma_schema(tools, root, path, assume_postgres = false) {
     files,
     datamodel,
     preview_features,
-    version: declared_version([home, root]),
+    version: declared_version([home, root], '@prisma/client|prisma') ?? 6,
   };
 }
 

@@ -2,13 +2,13 @@
 // core/run/script_bundle.h.
 
 import { dirname, resolve } from 'node:path';
-import { masked_script, secrets_in } from '../process/secrets.js';
 import { hash_of } from '../servers/contents.mjs';
 import { start_postgres } from '../servers/postgres_server.mjs';
 import { read_schema } from '../servers/schema.mjs';
 import { event_order } from '../test_file/event_order.mjs';
 import { stripe_history } from '../test_file/stripe_model.mjs';
 import {
+  accepted_names,
   check_accepted,
   check_options,
   clock_offset_ms,
@@ -16,6 +16,7 @@ import {
   targets_of,
 } from '../test_file/test_options.mjs';
 import { bundle_project, uses_postgres } from './bundle.mjs';
+import { nodes_of } from './call_sites.mjs';
 import {
   check_platform,
   files_read,
@@ -28,12 +29,17 @@ import {
 import { prisma_assets } from './prisma_modules.mjs';
 import { read_prisma_schema } from './prisma_schema.mjs';
 import { ProjectHost } from './project_host.mjs';
+import { survey_project } from './project_survey.mjs';
+import { Secrets, without_env } from './secrets.mjs';
+import { WatchedCalls } from './watched_calls.mjs';
 
 /** @typedef {import('./bundle.mjs').Bundle} Bundle */
 /** @typedef {import('./prisma_schema.mjs').Schema} PrismaSchema */
 /** @typedef {import('../test_file/test_options.mjs').Options} Options */
 /** @typedef {import('../test_file/test_options.mjs').Target} Target */
 /** @typedef {import('./tools.mjs').Tools} Tools */
+
+const project_format = 2;
 
 /**
  * An error in the options names the test file.
@@ -58,9 +64,9 @@ const with_title = (design, title) =>
         (end) => `\nexport const title = ${JSON.stringify(title.slice(-80))};${end}`,
       );
 
-/** @param {unknown} value */
-const json_line = (value) =>
-  JSON.stringify(value).replace(
+/** @param {string} json */
+const json_line = (json) =>
+  json.replace(
     /[\p{Cc}\u2028\u2029]/gu,
     (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
@@ -78,24 +84,12 @@ function with_sources(script, { own_files }) {
   return { text, file_offsets };
 }
 
-/** @type {(callee: string, bundle: Bundle, prisma: PrismaSchema | null) => boolean} */
-function is_query(callee, { clients }, prisma) {
-  const [method, owner] = callee.split('.').reverse();
-  if (prisma?.models.some(({ client_name }) => client_name === owner))
-    return /^(find|create|update|upsert|delete|count|aggregate|groupBy)/.test(method);
-  if (/^(from|rpc)$/.test(method))
-    return clients.has('supabase') && !/^(Buffer|Array|storage)$/.test(owner);
-  return clients.has('sql') && /^(query|sql)$/.test(method);
-}
-
 /**
  * What the folder "simulation" must know about the test and its code.
  * @param {{ options: Options, targets: Target[], stripe: ReturnType<typeof stripe_history>, is_from_stripe: boolean }} test
  * @param {Bundle} bundle
- * @param {PrismaSchema | null} prisma_schema
- * @param {Record<string, number>} file_offsets
  */
-function description_of(test, bundle, prisma_schema, file_offsets) {
+export function description_of(test, bundle) {
   const { options, targets, stripe, is_from_stripe } = test;
   const { clients } = bundle;
   const own_code = bundle.own_files.map(({ source }) => source).join('\n');
@@ -103,35 +97,20 @@ function description_of(test, bundle, prisma_schema, file_offsets) {
   const has_stripe = is_from_stripe || clients.has('stripe') || own_code.includes('api.stripe.com');
   const has_hosts = Object.keys(options.responses ?? {}).some((route) => route.includes('://'));
   return {
-    targets: targets.map(({ callee, label, repeats }, i) => ({
+    targets: targets.map(({ callee, label, repeats, statuses }, i) => ({
       callee,
       label,
       repeats,
+      statuses,
       created: stripe.events[i]?.created,
       ...order[i],
     })),
+    ignore: accepted_names(options, 'ignore'),
     is_from_stripe,
     stripe: has_stripe ? stripe.summaries : null,
-    has_services: Object.keys(options.replace ?? {}).length > 0 || has_hosts,
+    has_services:
+      Object.keys(options.replace ?? {}).length > 0 || has_hosts || bundle.data.publishes,
     has_http_calls: has_stripe || has_hosts,
-    store: [
-      ...['prisma', 'supabase', 'sql', 'redis'].filter((name) => clients.has(name)),
-      'process',
-    ][0],
-    // Prisma changes such a column with every write, even with one that changes nothing else.
-    updateTimes: (prisma_schema?.models ?? []).flatMap((model) =>
-      model.fields
-        .filter((field) => field.is_updated_at)
-        .map((field) => `${model.name}.${field.name}`),
-    ),
-    reads_clock: /\bnew Date\(\)|\bDate\.now\(/.test(own_code),
-    calls: bundle.own_files
-      .flatMap(({ name, chains }) =>
-        chains
-          .filter(({ callee, is_awaited }) => is_awaited && is_query(callee, bundle, prisma_schema))
-          .map(({ offset }) => file_offsets[name] + offset),
-      )
-      .sort((a, b) => a - b),
   };
 }
 
@@ -180,31 +159,49 @@ export async function open_project(tools, file, design, connects = true) {
         'to test the handler as if it used PostgreSQL, set assumePostgres: true',
     );
   }
+  const nodes = nodes_of(tools, file, design);
   const { text, file_offsets } = with_sources(
-    with_title(design, relative_path(root, routes[0])),
+    with_title(without_env(design, nodes), relative_path(root, routes[0])),
     bundle,
   );
-  const secrets = secrets_in(text, options.env ?? {});
-  /** @type {<T>(value: T) => T} */
-  const masked = (value) => JSON.parse(masked_script(JSON.stringify(value), secrets));
-  const host = new ProjectHost(
-    masked_script(bundle.code, secrets),
-    prisma_schema ? prisma_assets(tools) : {},
-  );
-
+  const host = new ProjectHost(bundle.code, prisma_schema ? prisma_assets(tools) : {});
   const users = (options.requests ?? []).flatMap((/** @type {any} */ { user }) => user?.id ?? []);
-  const database = { ...source, users, rows: masked(options.rows ?? {}) };
+  const database = { ...source, users, rows: options.rows ?? {} };
+  const names = nodes.flatMap(({ type, name }) => (type === 'Identifier' ? [name] : []));
   const [postgres, redis] = await in_file(file, () =>
     Promise.all([
       starting?.then((server) => host.add_postgres(tools, server, database)),
-      clients.has('redis') ? host.add_redis(masked(options.redis ?? {})) : null,
-    ]),
+      clients.has('redis') ? host.add_redis(options.redis ?? {}) : undefined,
+    ]).catch((error) => {
+      error.message = new Secrets(options.env, text, names).masked(error.message);
+      throw error;
+    }),
   );
+  const { tables = [], functions = [] } = postgres?.catalog ?? {};
   await in_file(file, () => check_accepted(options, postgres?.catalog));
+  // A row that a migration inserts may appear in a finding.
+  const sources = [design, text, ...(postgres?.files ?? []).map(read_source)].join('\n');
+  host.secrets = new Secrets(options.env, sources, [...names, ...tables.map(({ label }) => label)]);
+  host.watched = new WatchedCalls(bundle.own_files, {
+    replaced,
+    sql_writes: postgres?.writes,
+    accepted: options.untested ?? [],
+    sql_functions: {
+      volatile: functions.flatMap(({ name, volatility }) =>
+        volatility === 'volatile' ? [name] : [],
+      ),
+      stable: functions.flatMap(({ name, volatility }) =>
+        volatility === 'volatile' ? [] : [name],
+      ),
+    },
+  });
   host.configure({
     ...bundle.data,
-    ...masked({ targets, stripe }),
+    targets,
+    stripe,
     file_offsets,
+    watched: host.watched.ids,
+    has_writing_interval: host.watched.has_writing_interval,
     clock_offset_ms: clock_offset_ms(options),
     catalog: postgres?.catalog,
     postgres_version: postgres?.version,
@@ -212,22 +209,24 @@ export async function open_project(tools, file, design, connects = true) {
       ? { default_transaction_isolation: options.isolation.replace('snapshot', 'repeatable read') }
       : {},
   });
-
   await host.process.started;
-  // A row that a migration inserts may appear in a finding.
-  host.secrets = secrets_in((postgres?.files ?? []).map(read_source).join('\n'), {});
 
+  const description = description_of({ options, targets, stripe, is_from_stripe }, bundle);
   const project = {
-    ...description_of(
-      { options, targets, stripe, is_from_stripe },
+    format: project_format, // this key comes first; see core/script/interpreter/modules.cpp
+    ...description,
+    postgres: postgres?.initial,
+    redis,
+    ...(await survey_project(host, {
+      options,
+      description,
+      stripe,
+      root,
       bundle,
       prisma_schema,
-      file_offsets,
-    ),
-    postgres: postgres?.initial,
-    real_redis: redis,
-    assumptions: [...bundle.assumptions, ...(postgres?.assumptions ?? [])],
-    has_masks: secrets.length > 0,
+      postgres,
+      redis,
+    })),
   };
   // The command line memoises answers under this id, so it covers all that they depend on.
   const id = hash_of([
@@ -235,11 +234,7 @@ export async function open_project(tools, file, design, connects = true) {
     options,
     [...files_read].filter(is_file).sort().map(read_source),
   ]);
-  return {
-    host,
-    script: masked_script(
-      `${text}\n//# project: ${json_line(project)}\n//# answers: ${id}\n`,
-      secrets,
-    ),
-  };
+  const { secrets } = host;
+  const lines = `//# project: ${json_line(secrets.masked_json(project))}\n//# answers: ${id}`;
+  return { host, script: `${secrets.masked_script(text)}\n${lines}\n` };
 }

@@ -1,5 +1,5 @@
-// Adapts the clients that queue a call and send it later, on behalf of other code. Only when they
-// queue it are the request and the calling line of the project known.
+// Edits a few lines of some clients. Most of them queue a call and send it later, on behalf of other
+// code, and only when they queue it are the request and the calling line of the project known.
 
 import { readFileSync } from 'node:fs';
 
@@ -31,6 +31,18 @@ const edits = [
     /@redis.client.dist.lib.client.commands-queue/,
     /$/,
     before('RedisCommandsQueue.prototype.addCommand', 'netsplitRedisCall(given[0][0])'),
+  ],
+  // Version 5 of ioredis reads its own package.json, in order to announce its version.
+  [
+    /ioredis.built.utils.index/,
+    /fs_1\.promises\.readFile\(filePath, "utf8"\)/,
+    '`{ "version": "5" }`',
+  ],
+  // The ids and times that Prisma generates are inputs; see process/inputs.js.
+  [
+    /@prisma.client.runtime.client/,
+    /(unknown generator '\$\{(\w+)\}'`\);\w+=)(\w+\.generate\(.*?\)\)\))/,
+    '$1netsplitPrismaDefault($2,()=>$3)',
   ],
   // Before it connects with RESP3, node-redis asks whether the server's address is a private one.
   [

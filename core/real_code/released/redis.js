@@ -1,7 +1,7 @@
 // Only a finding that Netsplit 0.6.0 has saved uses this node. It is the Cache part with some commands
 // of Redis. A reply is a string, a number, null, a list or { error }.
 import { Cache } from 'netsplit/parts/cache.js';
-import { with_replaced_words } from '../comparison/app_outcome.js';
+import { with_replaced_words } from './app_outcome.js';
 
 /** @typedef {(redis: Redis, ctx: Context, given: string[]) => unknown} Command */
 

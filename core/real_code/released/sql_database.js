@@ -17,7 +17,7 @@ import { Database, row_lock } from 'netsplit/parts/database.js';
 import { scalar, truth_of } from 'netsplit/parts/expression.js';
 import { compare, invalid_statement, matches } from 'netsplit/parts/query.js';
 import { key_values, unique_keys } from 'netsplit/parts/schema.js';
-import { with_replaced_words } from '../comparison/app_outcome.js';
+import { with_replaced_words } from './app_outcome.js';
 
 /** @typedef {import("netsplit/parts/database.js").Transaction} Transaction */
 /** @typedef {{ table: string, columns: string[], parent: string, keys: string[], onDelete: string }} ForeignKey */

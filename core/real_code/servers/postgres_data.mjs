@@ -11,7 +11,6 @@ import { hash_of } from './contents.mjs';
  * @property {Record<string, string>} sequences  the last arguments of setval(), by name
  */
 
-const other_serials_min = 1e8; // see core/script/parts/generated_values.js
 const copied_rows_min = 50; // so many initial rows are restored from a copy, instead of from text
 
 /** @type {(rows: string[], removed: string[]) => string[]} A table may have equal rows. */
@@ -58,6 +57,8 @@ function renamed(value, names) {
 }
 
 export class PostgresData {
+  /** @type {string[]} The sequences that have room for much larger numbers. */
+  #wide_sequences = [];
   /** @type {Set<number>} The tables that may differ from `#restored`, even if only in their layout. */
   #dirty = new Set();
   /** @type {Data} */
@@ -107,10 +108,18 @@ export class PostgresData {
     return Object.fromEntries(names.map((name, i) => [name, values[i][0]]));
   }
 
-  /**
-   * Takes the present rows as the initial ones. One variant of a reference run has other ids.
-   * @returns {Promise<{ usual: Data, other: Data }>}
-   */
+  /** @param {Data['sequences']} sequences */
+  async set_sequences(sequences) {
+    this.forget_sequences(Object.keys(sequences));
+    await this.#columns(Object.entries(sequences).map((entry) => this.#setval(entry)));
+  }
+
+  /** @param {[name: string, state: string]} sequence */
+  #setval([name, state]) {
+    return `SELECT setval(${this.#admin.escapeLiteral(name)}, ${state})`;
+  }
+
+  /** @returns {Promise<Data>} Takes the present rows as the initial ones. */
   async read_initial() {
     const oids = [...new Set([...this.tables.values()].map(({ oid }) => oid))];
     for (const [i, rows] of (await this.#rows(oids)).entries()) {
@@ -120,16 +129,37 @@ export class PostgresData {
         CREATE TABLE netsplit.initial_${oids[i]} AS
         SELECT row_number() OVER () - 1 AS netsplit_index, * FROM ${own_rows(this.table(oids[i]))}`);
     }
-    const { rows } = await this.#admin
-      .query(`SELECT format('%I.%I', schemaname, sequencename) AS name,
-      max_value > 1e9 AS is_wide FROM pg_sequences ORDER BY 1`);
-    const sequences = await this.read_sequences(rows.map((/** @type {any} */ { name }) => name));
-    const others = { ...sequences };
-    for (const [i, { name, is_wide }] of rows.entries())
-      if (is_wide) others[name] = `${other_serials_min + 10_000 * i},true`;
-    this.#restored = { tables: {}, sequences };
+    const { rows } = await this.#admin.query(`SELECT max_value > 1e4 AS is_wide,
+      format('%I.%I', schemaname, sequencename) AS name FROM pg_sequences ORDER BY name`);
+    const names = (/** @type {any[]} */ sequences) => sequences.map(({ name }) => name);
+    this.#wide_sequences = names(rows.filter((/** @type {any} */ one) => one.is_wide));
+    this.#restored = { tables: {}, sequences: await this.read_sequences(names(rows)) };
     this.#dirty = new Set(oids);
-    return { usual: this.#restored, other: { tables: {}, sequences: others } };
+    return this.#restored;
+  }
+
+  /** @type {(data: Data, label: string) => Data | undefined} Nothing if rows of another table refer to it. */
+  without_rows(data, label) {
+    const tables = [...this.tables.values()];
+    const oid = tables.find((table) => table.label === label)?.oid;
+    const is_parent = tables.some(
+      (one) =>
+        one.oid !== oid &&
+        this.rows_in(data, one.oid).length > 0 &&
+        one.foreign_keys.some(({ parent }) => parent === oid),
+    );
+    if (oid === undefined || is_parent) return undefined;
+    const removed = this.rows_in(data, oid).sort();
+    return { ...data, tables: { ...data.tables, [oid]: { removed, added: [] } } };
+  }
+
+  /** @type {(data: Data, count: number) => Data} */
+  with_advanced_sequences(data, count) {
+    const advanced = this.#wide_sequences.map((name) => [
+      name,
+      `${parseInt(data.sequences[name]) + count},true`,
+    ]);
+    return { ...data, sequences: { ...data.sequences, ...Object.fromEntries(advanced) } };
   }
 
   /** @type {(data: Data, oid: number) => string[]} */
@@ -193,7 +223,7 @@ export class PostgresData {
       ...tables.flatMap((table) => this.#insertions(table, data)),
       ...Object.entries(data.sequences)
         .filter(([name, value]) => old.sequences[name] !== value)
-        .map(([name, value]) => `SELECT setval(${this.#admin.escapeLiteral(name)}, ${value})`),
+        .map((entry) => this.#setval(entry)),
     ];
     if (statements.length > 0) await this.#admin.query(statements.join(';'));
   }

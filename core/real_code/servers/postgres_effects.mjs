@@ -5,8 +5,8 @@
 import { InputError } from '../project/input.mjs';
 import { hash_of } from './contents.mjs';
 import { add_hooks } from './postgres_hooks.mjs';
-import { start_of } from './postgres_replay.mjs';
-import { harmless_setting, statement_kinds, without_timeouts } from './sql_text.mjs';
+import { endless_statement, start_of } from './postgres_replay.mjs';
+import { excerpt, harmless_setting, statement_kinds, without_timeouts } from './sql_text.mjs';
 
 /** @typedef {import('./postgres_replay.mjs').Operation} Operation */
 /** @typedef {import('./postgres_session.mjs').PostgresSession} PostgresSession */
@@ -15,9 +15,10 @@ import { harmless_setting, statement_kinds, without_timeouts } from './sql_text.
 /**
  * @typedef {object} ReplyNotes
  * @property {string[]} written  the tables in which the transaction has committed rows
+ * @property {string[]} [reached]  the ids of the functions and of their writes that have run
  * @property {string} [table]  the first one of the statement
  * @property {boolean} [is_held]  the session stays open, because of a transaction or a lock
- * @property {boolean} [has_drawn]  a random number
+ * @property {Record<string, number | import('./postgres_serials.mjs').Draws | undefined>} [inputs]  those that it has used
  * @property {boolean} [is_transient]  the error is a deadlock or a serialization failure
  * @property {Record<string, string>} [settings]  of the connection, if they may have changed
  */
@@ -42,6 +43,7 @@ import { harmless_setting, statement_kinds, without_timeouts } from './sql_text.
  * @property {number[]} tables  that the session may have written
  * @property {boolean} [is_unfinished]  more than the commit of the statement is left
  * @property {boolean} [uses_inputs]  it has read the clock or the seed
+ * @property {Record<string, number>} [used]  those values, by their kinds in comparison/inputs.mjs
  * @property {boolean} [has_committed]  a write
  * @property {boolean} [is_aborted]  the transaction has failed, and the session has nothing left
  * @property {Reply} [reply]
@@ -60,13 +62,6 @@ const holdings_query = `SELECT FROM pg_locks WHERE locktype = 'advisory' AND pid
   UNION ALL SELECT FROM pg_prepared_statements UNION ALL SELECT FROM pg_cursors WHERE is_holdable`;
 
 /** @param {Statement} [statement] */
-const excerpt = (statement) =>
-  `"${statement?.sql
-    .replace(/\s+/g, ' ')
-    .trim()
-    .replace(/^(.{60}).+/u, '$1…')}"`;
-
-/** @param {Statement} [statement] */
 const irregularity = (statement) => `${excerpt(statement)} does not do the same each time`;
 
 /** @type {(live: PostgresSession, word: string) => string[]} What follows the word in its reports. */
@@ -75,6 +70,7 @@ const reported = ({ reports }, word) =>
 
 /** @type {(live: PostgresSession, statement: Statement, is_new: boolean) => void} */
 function refuse_unsupported(live, statement, is_new) {
+  if (live.response.error?.code === '53400') throw endless_statement(statement); // temp_file_limit
   const [command] = reported(live, 'schema');
   if (command) {
     const advice = command.startsWith('REFRESH')
@@ -100,7 +96,7 @@ export class PostgresEffects {
   /** @type {Map<string, Reply>} */
   #descriptions = new Map();
   /** @type {import('./postgres_hooks.mjs').Traits} */
-  #traits = { code: '', unpausable: [], has_deferred_triggers: false, roles: [] };
+  #traits = { code: '', unpausable: [], writes: [], has_deferred_triggers: false, roles: [] };
   /** @type {Map<string, boolean>} Whether the code of the schema matches each pattern. */
   #matches = new Map();
   /** @type {string[]} */
@@ -119,6 +115,10 @@ export class PostgresEffects {
     this.#traits = await add_hooks(this.#replay.postgres.admin, tables);
     this.#sequences = sequences;
     this.#sequences_of_code = this.named_sequences(this.#traits.code);
+  }
+
+  get writes_of_functions() {
+    return this.#traits.writes;
   }
 
   /** @type {(session: Session, pattern: RegExp) => boolean} In its statements, or in any function. */
@@ -219,13 +219,22 @@ export class PostgresEffects {
       this.mentions(session, /set\s+constraints/i);
     effect.is_unfinished = progress !== 'ended' && (live.pause !== 'commit' || may_do_more);
     const reads_clock = live.reports.has('clock');
-    effect.uses_inputs = reads_clock || live.reports.has('random');
+    effect.used = {
+      ...(reads_clock && {
+        transaction_time: inputs.transaction_ms,
+        statement_time: inputs.statement_ms,
+      }),
+      ...(live.reports.has('id') && { id_seed: inputs.seed }),
+      ...(live.reports.has('random') && { number_seed: inputs.seed }),
+    };
+    effect.uses_inputs = Object.keys(effect.used).length > 0;
     effect.transaction_ms = reads_clock ? inputs.transaction_ms : session.transaction_ms;
     if (reads_clock && written.length > 0) effect.write_ms = inputs.statement_ms;
 
     if (progress === 'ended') {
       const labels = [...new Set(committed.map(({ label }) => label))];
       effect.reply = { ...(await this.#reply(live, session)), written: labels };
+      if (reported(live, 'reached').length > 0) effect.reply.reached = reported(live, 'reached');
       if (!effect.reply.is_held) await replay.release(operation.slot);
       effect.is_aborted =
         effect.reply.status === 'E' &&
@@ -233,7 +242,13 @@ export class PostgresEffects {
         !this.#may_hold(session) &&
         !this.#may_set(session);
     }
-    const advanced = [...new Set([...sequences, ...written.flatMap((table) => table.sequences)])];
+    const advanced = [
+      ...new Set([
+        ...sequences,
+        ...Object.keys(operation.serials ?? {}),
+        ...written.flatMap((table) => table.sequences),
+      ]),
+    ];
     const { status, error, results: [first] = [] } = effect.reply ?? {};
     const may_have_committed =
       may_commit_early ||
@@ -296,12 +311,11 @@ export class PostgresEffects {
 
   /** @type {(live: PostgresSession, session: Session) => Promise<Omit<Reply, 'written'>>} */
   async #reply(live, session) {
-    const { response, reports, table = 0 } = live;
+    const { response, table = 0 } = live;
     const reply = {
       ...response,
       table: this.#replay.data.tables.get(table)?.label,
       is_held: response.status !== 'I',
-      has_drawn: reports.has('random') || undefined,
       is_transient: Boolean(response.error?.code?.startsWith('40')),
     };
     if (!reply.is_held && this.#may_hold(session))

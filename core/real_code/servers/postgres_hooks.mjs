@@ -7,9 +7,11 @@ import { timeouts, with_pauses, with_simulated_clock, without_timeouts } from '.
  * @typedef {object} Traits  of a schema
  * @property {string} code  of its functions, views and deferrable keys, and the settings of its roles
  * @property {string[]} unpausable  the functions that can read and write data, but cannot pause
+ * @property {FunctionWrite[]} writes
  * @property {boolean} has_deferred_triggers
  * @property {string[]} roles  that can log in
  */
+/** @typedef {{ id: string, function_id: string, function_name: string, number: number, words: string[] }} FunctionWrite */
 
 const functions_query = `
   SELECT p.oid, proname AS name, lanname AS language, prosrc AS body, prosqlbody IS NOT NULL AS is_parsed,
@@ -45,10 +47,29 @@ const timeout_removal = (table, column) => `UPDATE ${table}
   SET ${column} = (SELECT array_agg(one) FROM unnest(${column}) one WHERE one !~ '^(${timeouts.join('|')})=')
   WHERE ${column}::text ~ '_timeout='`;
 
+const conditional_triggers_query = `SELECT t.oid, proname AS name, tgrelid::regclass AS table,
+    substring(pg_get_triggerdef(t.oid) FROM ' (?:BEFORE|AFTER) ((?:(?! ON ).)*)') AS events
+  FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid WHERE tgqual IS NOT NULL`;
+
+const id_of = (/** @type {string} */ function_name) =>
+  `sql_${Buffer.from(function_name).toString('hex')}`;
+
+/**
+ * Returns the statement that reports a write, or the start of its function; see project/watched_calls.mjs.
+ * @type {(writes: FunctionWrite[], function_name: string, words: string[]) => string}
+ */
+function report_of(writes, function_name, words) {
+  const function_id = id_of(function_name);
+  const id = words.length === 0 ? function_id : `sql_write_${writes.length}`;
+  const number = 1 + writes.filter((one) => one.function_id === function_id).length;
+  if (words.length > 0) writes.push({ id, function_id, function_name, number, words });
+  return ` RAISE INFO 'reached ${id}' USING ERRCODE = 'NS000'; `;
+}
+
 /** @type {(admin: import('./postgres_server.mjs').Client, tables: import('./catalog.mjs').Table[]) => Promise<Traits>} */
 export async function add_hooks(admin, tables) {
   /** @type {Traits} */
-  const traits = { ...(await admin.query(traits_query)).rows[0], unpausable: [] };
+  const traits = { ...(await admin.query(traits_query)).rows[0], unpausable: [], writes: [] };
   const statements = [
     timeout_removal('pg_proc', 'proconfig'),
     timeout_removal('pg_db_role_setting', 'setconfig'),
@@ -65,7 +86,12 @@ export async function add_hooks(admin, tables) {
       continue;
     }
     const simulated = without_timeouts(with_simulated_clock(body));
-    const text = volatility === 'v' ? with_pauses(simulated, language, readers) : simulated;
+    const text =
+      volatility === 'v'
+        ? with_pauses(simulated, language, readers, (words) =>
+            report_of(traits.writes, name, words),
+          )
+        : simulated;
     if (text !== body)
       statements.push(
         `UPDATE pg_proc SET prosrc = ${admin.escapeLiteral(text)} WHERE oid = ${oid}`,
@@ -82,6 +108,11 @@ export async function add_hooks(admin, tables) {
   for (const { sql } of tables) {
     statements.push(`CREATE CONSTRAINT TRIGGER netsplit_commit AFTER INSERT OR UPDATE OR DELETE ON ${sql}
       INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION netsplit.before_commit()`);
+  }
+  // The writes of a trigger must be reached even if its condition has always been false.
+  for (const { oid, name, table, events } of (await admin.query(conditional_triggers_query)).rows) {
+    statements.push(`CREATE TRIGGER netsplit_condition_${oid} BEFORE ${events} ON ${table}
+      EXECUTE FUNCTION netsplit.report_function('${id_of(name)}')`);
   }
   // A scan of a whole table, which suits only a tiny one, would cause needless serialization failures.
   statements.push('ALTER DATABASE postgres SET enable_seqscan = off');

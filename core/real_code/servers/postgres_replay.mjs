@@ -4,6 +4,7 @@
 import { InputError } from '../project/input.mjs';
 import { hash_of } from './contents.mjs';
 import { PostgresSession } from './postgres_session.mjs';
+import { excerpt } from './sql_text.mjs';
 
 /** @typedef {import('./postgres_session.mjs').Statement} Statement */
 /**
@@ -13,6 +14,7 @@ import { PostgresSession } from './postgres_session.mjs';
  * @property {Statement} [statement]  this and the next two are for "start"
  * @property {import('./postgres_session.mjs').Inputs} [inputs]
  * @property {string[]} [sequences]  that the statement may advance, besides those of its tables
+ * @property {Record<string, string>} [serials]  the states to which sequences are set beforehand
  * @property {boolean} [skips_pauses]
  * @property {string} [outcome]  the hash of what the operation did the first time
  */
@@ -22,6 +24,11 @@ import { PostgresSession } from './postgres_session.mjs';
 // Some waits have no notice, such as that of a deferrable transaction for its snapshot.
 const poll_ms = 50;
 const skipped_pauses_max = 10_000;
+const statement_ms_max = 10_000;
+
+/** @param {Statement} [statement] */
+export const endless_statement = (statement) =>
+  new InputError(`the statement ${excerpt(statement)} does not end; look for an endless loop`);
 
 /** @param {number} time_ms */
 const sql_time = (time_ms) => `'${new Date(time_ms).toISOString()}'`;
@@ -100,7 +107,9 @@ export class PostgresReplay {
 
   /** @type {(session: PostgresSession, slot: number) => Promise<Progress>} */
   async #settle(session, slot) {
+    const deadline = Date.now() + statement_ms_max;
     while (session.is_running && !session.pause) {
+      if (Date.now() > deadline) throw endless_statement(session.statement);
       let timer;
       await new Promise((resolve) => {
         session.progress.then(resolve);
@@ -146,6 +155,7 @@ export class PostgresReplay {
       await this.#close(operation.slot);
       return { progress: 'ended', outcome: 'ended' };
     }
+    await this.data.set_sequences(operation.serials ?? {});
     const session =
       operation.kind === 'start' ? await this.#start(operation) : this.sessions.get(operation.slot);
     if (!session) throw new Error('only an open session can resume');

@@ -2,7 +2,7 @@
 
 import { readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { InputError } from '../project/input.mjs';
+import { InputError, is_file } from '../project/input.mjs';
 import { find_program, Server } from './programs.mjs';
 import { load_sql_parser } from './sql_text.mjs';
 
@@ -35,6 +35,7 @@ const settings = {
   max_wal_senders: 0,
   max_wal_size: '64MB',
   shared_buffers: '32MB',
+  temp_file_limit: '128MB', // an endless query must not fill the disk
   dynamic_shared_memory_type: 'mmap',
   // Nothing may depend on real time, or on work in the background.
   autovacuum: 'off',
@@ -47,10 +48,13 @@ const settings = {
   log_min_messages: 'fatal',
 };
 
+/** @param {string} initdb  Homebrew's libpq has that program, but no server. */
+const server_beside = (initdb) => join(dirname(realpathSync(initdb)), 'postgres');
+
 /** @type {(tools: import('../project/tools.mjs').Tools) => Promise<Postgres>} */
 export async function start_postgres(tools) {
-  const initdb = find_program(['initdb'], 'PostgreSQL');
-  const server = new Server();
+  const initdb = find_program(['initdb'], 'PostgreSQL', (path) => is_file(server_beside(path)));
+  const server = await Server.create();
   const data = join(server.folder, 'data');
   const letters = process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8';
   const initialised = server.run(initdb, [
@@ -73,8 +77,7 @@ export async function start_postgres(tools) {
     if (version < version_min)
       throw new InputError(`${initdb} is PostgreSQL ${version}: expected ${version_min} or newer`);
     const options = Object.entries(settings).map(([name, value]) => `--${name}=${value}`);
-    const postgres = join(dirname(realpathSync(initdb)), 'postgres');
-    server.start(postgres, ['-D', data, '-k', server.folder, ...options], 'QUIT');
+    server.start(server_beside(initdb), ['-D', data, '-k', server.folder, ...options], 'QUIT');
     const admin = await server.connected(() => connect('netsplit'));
     await admin.query(readFileSync(new URL('prelude.sql', import.meta.url), 'utf8'));
     await admin.query('SET seed TO 0');

@@ -14,7 +14,7 @@ import { with_simulated_clock } from './sql_text.mjs';
  * @property {string} [user]
  * @property {Record<string, string>} [settings]  of the connection
  */
-/** @typedef {{ transaction_ms: number, statement_ms: number, seed: number }} Inputs */
+/** @typedef {{ transaction_ms: number, statement_ms: number, seed: number, is_exact?: boolean }} Inputs */
 /** @typedef {{ fields?: { name: string, type: number }[], rows: (string | null)[][], tag: string }} Result */
 /**
  * @typedef {object} Response
@@ -37,6 +37,8 @@ export class PostgresSession {
   pause;
   /** @type {number | undefined} The oid of the first table that the statement has read or written. */
   table;
+  /** @type {Statement | undefined} The latest one. */
+  statement;
   is_stopped = false;
   /** @type {Promise<void>} Resolves when the statement ends or pauses. */
   progress = Promise.resolve();
@@ -126,6 +128,7 @@ export class PostgresSession {
   /** @type {(statement: Statement, preparations?: string[]) => void} Their responses are dropped. */
   send({ sql, values, types, is_description }, preparations = []) {
     assert(!this.is_running);
+    this.statement = { sql };
     this.response = { results: [], status: this.response.status };
     this.#result = { rows: [], tag: '' };
     this.reports = new Set();

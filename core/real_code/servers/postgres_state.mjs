@@ -23,6 +23,7 @@ import { blockers_of } from './postgres_replay.mjs';
  * @property {number[]} blockers  the slots for which it waits now
  * @property {string} [wait]  the hash of the blockers at each wait of the present statement
  * @property {number} earliest_ms  the earliest time that its latest statement can read
+ * @property {number} [begin_ms]  the same for its open transaction; it follows from the data in `history`
  * @property {string} text  of its statements and settings
  * @property {string[]} kinds  of its statements
  * @property {boolean} [has_snapshot]  it is in the middle of a statement, or has a cursor
@@ -30,6 +31,7 @@ import { blockers_of } from './postgres_replay.mjs';
  * @property {string} [payload]  of its latest statement, on the path that stands for the state
  * @property {string} [latest]  the hash of that statement and its outcome
  * @property {number} pauses  of its latest statement
+ * @property {import('./postgres_serials.mjs').Draws} [draws]  of its latest statement
  * @property {number} [write_ms]  the time of its latest write that has read the clock
  * @property {number} [transaction_ms]  once its transaction has read the clock
  */
@@ -105,6 +107,7 @@ function acting_session({ id, data, sessions, session, operation, start, mention
     status: progress === 'ended' ? 'idle' : progress,
     tables: effect.tables,
     write_ms: effect.write_ms,
+    begin_ms: reply?.status === 'I' ? undefined : session.begin_ms,
     transaction_ms: reply?.status === 'I' ? undefined : effect.transaction_ms,
     has_snapshot:
       effect.is_unfinished ||
@@ -141,6 +144,7 @@ export function sessions_after(transition, effect, data) {
     index,
     operation.kind,
     operation.statement,
+    operation.serials,
     effect.uses_inputs && start?.inputs,
   ];
   const stays = operation.kind !== 'close' && effect.reply?.is_held !== false;

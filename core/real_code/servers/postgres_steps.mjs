@@ -10,6 +10,7 @@ import { PostgresData } from './postgres_data.mjs';
 import { PostgresEffects } from './postgres_effects.mjs';
 import { InertSessions } from './postgres_inert.mjs';
 import { closing_of, PostgresReplay, start_of } from './postgres_replay.mjs';
+import { with_draws } from './postgres_serials.mjs';
 import { new_session, sessions_after } from './postgres_state.mjs';
 import { statement_kinds } from './sql_text.mjs';
 
@@ -37,7 +38,8 @@ import { statement_kinds } from './sql_text.mjs';
  *   index, and sessions with the same rank are interchangeable
  * @property {string} [reply]  its hash
  * @property {string} [summary]  of the reply
- * @property {string[][]} [replaced]  the rows that a commit has removed and added
+ * @property {Record<number, string[]>} [committed]  if it has committed a write, the new rows by oid
+ * @property {string} [record]  of the inputs of that commit, which ProjectHost adds
  * @property {boolean} [is_aborted]  see Effect
  * @property {boolean} [is_deadlock]  the statement was its victim
  * @property {string} [doubt]  why no proof can rest on this step
@@ -64,11 +66,12 @@ function summary_of({ error, results }) {
 }
 
 /**
- * Each handler has its own clock, but in a database a later write has a later time.
+ * Each handler has its own clock, but in a database a later statement has a later time.
  * @type {(inputs: Inputs, session: Session) => Inputs}
  */
-function later_inputs(inputs, { earliest_ms, transaction_ms: known_ms }) {
-  const transaction_ms = known_ms ?? Math.max(inputs.transaction_ms, earliest_ms);
+function later_inputs(inputs, { earliest_ms, begin_ms = earliest_ms, transaction_ms: known_ms }) {
+  if (inputs.is_exact) return inputs;
+  const transaction_ms = known_ms ?? Math.max(inputs.transaction_ms, begin_ms);
   const statement_ms = Math.max(inputs.statement_ms, transaction_ms, earliest_ms);
   return { ...inputs, transaction_ms, statement_ms };
 }
@@ -109,19 +112,20 @@ export class PostgresSteps {
     this.#effects = new PostgresEffects(this.#replay);
   }
 
-  /** Takes the present rows as the initial ones, and returns their states. */
+  /** Takes the present rows as the initial ones, and returns their state. */
   async start() {
-    const { usual, other } = await this.data.read_initial();
-    await this.#effects.start(this.tables, Object.keys(usual.sequences));
-    const initial = {
-      usual: this.#contents.add({ ...usual, clock_ms: 0 }),
-      other: this.#contents.add({ ...other, clock_ms: 0 }),
-    };
-    this.#inert = new InertSessions(this, this.#contents, initial.usual);
+    const data = await this.data.read_initial();
+    await this.#effects.start(this.tables, Object.keys(data.sequences));
+    const initial = this.#contents.add({ ...data, clock_ms: 0 });
+    this.#inert = new InertSessions(this, this.#contents, initial);
     return initial;
   }
 
-  /** @type {(question: any) => Promise<unknown>} */
+  get writes_of_functions() {
+    return this.#effects.writes_of_functions;
+  }
+
+  /** @type {(question: any) => Promise<any>} */
   async answer(question) {
     if ('state' in question) return this.#inert?.step(question);
     const data = this.#contents.get(question.data);
@@ -129,9 +133,12 @@ export class PostgresSteps {
     const table = this.tables.find(({ label }) => label === question.table);
     if (!table)
       throw new InputError(`a property reads the table ${question.table}, which the schema lacks`);
-    return this.#replay.unblocked(() =>
-      this.data.records(table.oid, this.data.rows_in(data, table.oid)),
-    );
+    return this.records(table.oid, this.data.rows_in(data, table.oid));
+  }
+
+  /** @type {(oid: number, rows: string[]) => Promise<Record<string, unknown>[]>} */
+  records(oid, rows) {
+    return this.#replay.unblocked(() => this.data.records(oid, rows));
   }
 
   /** @param {Data} data */
@@ -184,6 +191,7 @@ export class PostgresSteps {
       one.status === 'idle' ? path.operations.findLastIndex(({ slot }) => slot === one.slot) : -1;
     for (const one of [...sessions].sort((a, b) => turn_of(a) - turn_of(b))) {
       const question = { state: id, session: sessions.indexOf(one) };
+      if (one.payload && this.#contents.get(one.payload).next_serials) return undefined;
       if (one.status === 'ready' || one.status === 'paused')
         return { ...question, kind: 'resume', payload: one.payload };
       const payload = one.status === 'idle' && this.#successors.get(this.#latest(one, one.payload));
@@ -200,23 +208,34 @@ export class PostgresSteps {
   /** @type {(question: Question) => Promise<Step>} */
   async step({ state: id, session: index, kind, payload }) {
     const state = this.state(id);
-    /** @type {{ statement?: Statement, inputs?: Inputs }} */
-    const { statement, inputs } = payload ? this.#contents.get(payload) : {};
+    /** @type {{ statement?: Statement, inputs?: Inputs, next_serials?: Operation['serials'] }} */
+    const { statement, inputs, next_serials: serials } = payload ? this.#contents.get(payload) : {};
     const session = {
       ...(state.sessions[index] ?? { ...new_session, slot: state.path.operations.length }),
     };
     if (kind === 'start') this.#successors.set(this.#latest(session, payload), String(payload));
-    const key = hash_of([id, index, kind, statement]);
-    const known = this.#steps.get(key) ?? this.#steps.get(key + payload);
+    const key = hash_of([id, index, kind, statement, serials]);
+    const key_with_inputs = key + JSON.stringify(inputs);
+    const known = this.#steps.get(key) ?? this.#steps.get(key_with_inputs);
     if (known) return known;
     const data = this.#contents.get(state.data);
     session.payload = payload;
     session.pauses = kind === 'resume' ? session.pauses + 1 : 0;
     /** @type {Operation} */
-    const operation = { slot: session.slot, kind, skips_pauses: session.pauses >= pauses_max };
+    const operation = {
+      slot: session.slot,
+      kind,
+      serials,
+      skips_pauses: session.pauses >= pauses_max,
+    };
     if (kind === 'start') {
+      session.draws = undefined;
       const open_writes = state.sessions.map(({ write_ms = 0 }) => write_ms);
       session.earliest_ms = Math.max(data.clock_ms, ...open_writes) + 1;
+      // now() is the start of a transaction, however long that waits afterwards.
+      const follows_begin =
+        session.kinds.length > 0 && session.kinds.every((one) => one === 'TransactionStmt');
+      if (follows_begin) session.begin_ms = data.clock_ms + 1;
     }
     let { path } = state;
     if (inputs && kind === 'resume')
@@ -244,8 +263,15 @@ export class PostgresSteps {
     if (operation.skips_pauses)
       effect.doubt ??= `a statement runs more than ${pauses_max} others, and requests interleave only with the first ones`;
     session.latest = hash_of([transition.start?.statement, operation.outcome]);
+    session.draws = with_draws(
+      session.draws,
+      { ...data.sequences, ...serials },
+      effect.data.sequences,
+    );
+    if (effect.reply && (effect.uses_inputs || session.draws))
+      effect.reply.inputs = { ...effect.used, serials: session.draws };
     const step = this.#next_state(transition, path, effect);
-    this.#steps.set(effect.uses_inputs ? key + payload : key, step);
+    this.#steps.set(effect.uses_inputs ? key_with_inputs : key, step);
     return step;
   }
 
@@ -263,14 +289,12 @@ export class PostgresSteps {
       if (known_length === Infinity) this.#newest_state = next;
       if (path.operations.length < known_length) this.#states.set(next, { data, sessions, path });
     }
-    const replaced = effect.changes
-      .filter(({ removed }) => removed.length > 0)
-      .map(({ removed, added }) => [removed.join(), added.join()]);
+    const added = effect.changes.map((change, i) => [effect.tables[i], change.added]);
     return {
       state: next,
       data,
       sessions: sessions.map(({ was, status, rank }) => ({ was, status, rank })),
-      replaced,
+      committed: effect.has_committed ? Object.fromEntries(added) : undefined,
       doubt,
       is_aborted,
       is_deadlock: reply?.error?.code === '40P01',

@@ -50,8 +50,14 @@ BEGIN
   RAISE INFO 'random' USING ERRCODE = 'NS000';
   RETURN real_random();
 END $$;
+-- Two requests may draw the same number, but never the same id.
+CREATE FUNCTION netsplit.random_for_id() RETURNS float8 LANGUAGE plpgsql AS $$
+BEGIN
+  RAISE INFO 'id' USING ERRCODE = 'NS000';
+  RETURN real_random();
+END $$;
 CREATE FUNCTION pg_catalog.gen_random_uuid() RETURNS uuid
-  RETURN overlay(overlay(md5(random()::text) PLACING '4' FROM 13) PLACING 'a' FROM 17)::uuid;
+  RETURN overlay(overlay(md5(netsplit.random_for_id()::text) PLACING '4' FROM 13) PLACING 'a' FROM 17)::uuid;
 
 -- Newer versions have more functions that draw from the generator of random().
 DO $$ DECLARE one record; BEGIN
@@ -119,6 +125,12 @@ BEGIN
   RETURN NULL;
 END $$;
 
+CREATE FUNCTION netsplit.report_function() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  RAISE INFO 'reached %', TG_ARGV[0] USING ERRCODE = 'NS000';
+  RETURN NULL;
+END $$;
+
 -- A session that waits for a lock looks for a deadlock at once, and then tells its client. The victim
 -- is therefore always the session that closes the cycle.
 ALTER DATABASE postgres SET deadlock_timeout = '1ms';
@@ -126,5 +138,11 @@ ALTER DATABASE postgres SET log_lock_waits = on;
 ALTER DATABASE postgres SET client_min_messages = log;
 
 CREATE ROLE postgres LOGIN CREATEROLE;
+-- Since version 16, the creator of a role does not get its rights by default.
+DO $$ BEGIN
+  IF current_setting('createrole_self_grant', true) IS NOT NULL THEN
+    ALTER ROLE postgres SET createrole_self_grant = 'set, inherit';
+  END IF;
+END $$;
 ALTER DATABASE postgres OWNER TO postgres;
 ALTER SCHEMA public OWNER TO postgres;

@@ -3,9 +3,9 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chownSync, existsSync, mkdtempSync, readdirSync } from 'node:fs';
+import { chownSync, existsSync, mkdtempSync, readdirSync, rmdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import { InputError, is_file } from '../project/input.mjs';
 
 const install_commands = {
@@ -17,7 +17,7 @@ const start_ms_max = 30_000;
 // Each line of the input is a signal and a process. The folder is the script's name.
 const cleanup_script =
   'signals=$(cat); echo "$signals" | while read -r line; do kill $line; done; ' +
-  'sleep 0.2; rm -rf "$0"';
+  'for delay in 0.2 1 1 1 1; do sleep $delay; rm -rf "$0" && break; done';
 
 /** Debian and Homebrew keep PostgreSQL's programs off the PATH. The newest version comes first. */
 const versioned_folders = () =>
@@ -28,14 +28,16 @@ const versioned_folders = () =>
       .map((name) => join(top, name, 'bin')),
   );
 
-/** @type {(names: string[], what: keyof typeof install_commands) => string} */
-export function find_program(names, what) {
+/** @type {(names: string[], what: keyof typeof install_commands, is_usable?: (path: string) => boolean) => string} */
+export function find_program(names, what, is_usable = () => true) {
   const { NETSPLIT_SERVERS, PATH = '' } = process.env;
   const folders = NETSPLIT_SERVERS?.split(delimiter) ?? [
     ...PATH.split(delimiter),
     ...versioned_folders(),
   ];
-  const found = folders.flatMap((folder) => names.map((name) => join(folder, name))).find(is_file);
+  const found = folders
+    .flatMap((folder) => names.map((name) => join(folder, name)))
+    .find((path) => is_file(path) && is_usable(path));
   if (found) return found;
   const command = install_commands[what][process.platform === 'darwin' ? 'brew' : 'apt'];
   throw new InputError(
@@ -51,9 +53,9 @@ function server_user() {
 }
 
 export class Server {
+  #user = server_user(); // Ctrl-C can make this throw, so it comes before the folder
   // TMPDIR may be too long for the address of a socket, or closed to the user "nobody".
   folder = mkdtempSync('/tmp/netsplit-server-');
-  #user = server_user();
   #cleanup = spawn('/bin/sh', ['-c', cleanup_script, this.folder], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
@@ -63,6 +65,17 @@ export class Server {
 
   constructor() {
     if (this.#user) chownSync(this.folder, this.#user.uid, this.#user.gid);
+  }
+
+  /** Ctrl-C can end the shell while it starts. This program then ends here, before the folder has files. */
+  static async create() {
+    const server = new Server();
+    const remove = () => rmdirSync(server.folder);
+    process.once('exit', remove);
+    await setImmediate();
+    await setImmediate(); // Node.js handles its signals between two of these
+    process.off('exit', remove);
+    return server;
   }
 
   /** @type {(program: string, args: string[], ...pipes: any[]) => import('node:child_process').ChildProcess} */

@@ -23,17 +23,17 @@ import { Server, find_program } from './programs.mjs';
 /** The real milliseconds in a simulated one; see redis_prelude.lua. */
 export const slowdown = 100_000;
 const step_ms_max = 10_000;
+const known_version = 7.2;
 
 // Small hashes and sorted sets have a defined order, so these settings keep all of them small.
 const settings = `--port 0 --appendonly no --maxmemory 1gb --notify-keyspace-events KA
   --hash-max-ziplist-entries 1000000 --hash-max-ziplist-value 100000000
   --zset-max-ziplist-entries 1000000 --zset-max-ziplist-value 100000000`.split(/\s+/);
 
-// Consumer groups, the expiry of a hash's fields and functions would see the real clock.
+// Consumer groups and functions would see the real clock.
 const permissions = `on nopass ~* &* +@read +@write +@transaction -@admin -@dangerous +eval +evalsha
   +eval_ro +evalsha_ro +keys +sort +sort_ro +flushall +flushdb +select +publish +ping +echo +time
-  +hello -object -memory -function -xgroup -msetex -hsetex -hgetex -hexpire -hpexpire -hexpireat
-  -hpexpireat -vadd`.split(/\s+/);
+  +hello -object -memory -function -xgroup`.split(/\s+/);
 
 /** @type {(words: string[]) => string[][]} */
 const pairs = (words) => words.flatMap((word, i) => (i % 2 ? [] : [[word, words[i + 1]]]));
@@ -142,6 +142,25 @@ async function read_keys(admin, ids, before) {
   );
 }
 
+/**
+ * A command that is newer than Redis 7.2, or that a module adds, may have a time to live or a type of
+ * key that this file does not know.
+ * @type {(admin: Send, hello: string[]) => Promise<string[]>}
+ */
+async function newer_commands(admin, hello) {
+  const is_newer = (/** @type {string} */ version) => parseFloat(version) > known_version;
+  const { server, version, modules } = Object.fromEntries(pairs(hello));
+  if (server === 'redis' && !is_newer(version) && modules.length === 0) return [];
+  const {
+    replies: [documents],
+  } = await admin([['COMMAND', 'DOCS']]);
+  if (documents.type === '-') return [];
+  return pairs(documents.value).flatMap(([name, document]) => {
+    const { since, group } = Object.fromEntries(pairs(/** @type {any} */ (document)));
+    return is_newer(since) || group === 'module' ? [name] : [];
+  });
+}
+
 /** @type {(server: Server, program: string) => Promise<{ admin: Send, handler: Send }>} */
 async function connections(server, program) {
   const path = join(server.folder, 'redis');
@@ -154,6 +173,8 @@ async function connections(server, program) {
     // An older server rejects the rule for a command that it lacks, so each rule is sent alone.
     ...permissions.map((rule) => ['ACL', 'SETUSER', 'handler', rule]),
   ]);
+  const newer = await newer_commands(admin, replies[0].value);
+  await admin(newer.map((name) => ['ACL', 'SETUSER', 'handler', `-${name}`]));
   const handler = await connect(path);
   const [login] = (await handler([['AUTH', 'handler', '']])).replies;
   const error = [...replies.slice(0, 3), login].find(({ type }) => type === '-');
@@ -163,7 +184,7 @@ async function connections(server, program) {
 
 export async function start_server() {
   const program = find_program(['redis-server', 'valkey-server'], 'Redis');
-  const server = new Server();
+  const server = await Server.create();
   const { admin, handler } = await connections(server, program).catch((error) => {
     server.stop();
     throw error;

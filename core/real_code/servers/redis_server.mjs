@@ -16,7 +16,6 @@ import { by_first, database_and_name, slowdown, start_server } from './redis_key
  * @typedef {object} Entry
  * @property {import('./redis_keys.mjs').Value} value
  * @property {{ ttl_ms: number, set_s: number }} [expiry]  by the handler's clock
- * @property {true} [is_claim]  it was set only because it was absent, as a lock is
  * @property {true} [has_expired]  its last value is kept for the comparison
  */
 /**
@@ -37,7 +36,6 @@ const needs_prelude =
 const changes_connection = /^(AUTH|HELLO|RESET|QUIT|SELECT|MULTI|EXEC|DISCARD|WATCH)$/;
 const is_unavailable =
   /^-(NOPERM|ERR.*(unknown (redis |sub)?command|command( '.*')? not allowed))/im;
-const claims_max = 4;
 
 /** @type {(id: string) => string} */
 function label_of(id) {
@@ -49,7 +47,7 @@ function label_of(id) {
 function summary_of({ type, items, value }) {
   if (value === null || Array.isArray(value)) return value && items.slice(0, 7).map(summary_of);
   if (type === ':' && value.length < 16) return Number(value);
-  const text = [...readable(value)].slice(0, 61).join('');
+  const text = readable(value).replace(/^(.{60}).+/su, '$1…');
   return type === '-' ? { error: text } : text;
 }
 
@@ -121,9 +119,6 @@ async function hidden_input(run, keys, outcome) {
  * @type {(state: State, run: Run, keys: Keys, outcome: Outcome, now_ms: number) => Promise<string[]>}
  */
 async function apply({ entries, versions }, run, keys, outcome, now_ms) {
-  /** @type {(outcome: Outcome, id: string) => boolean} */
-  const sets_value = ({ writes }, id) =>
-    writes.some((one) => one.id === id && !/^(expire|persist)$/.test(one.event));
   // An expired key is forgotten if the step would have deleted it.
   const expired = [...entries].filter(([, entry]) => entry.has_expired);
   if (expired.length > 0) {
@@ -132,23 +127,16 @@ async function apply({ entries, versions }, run, keys, outcome, now_ms) {
   }
   const removed = [...keys.keys()].filter((id) => !outcome.keys.has(id));
   const written = [...new Set([...removed, ...outcome.writes.map(({ id }) => id)])].sort();
-  const created = written.filter((id) => !keys.has(id));
   for (const id of written) {
     if (versions.has(id)) versions.set(id, Number(versions.get(id)) + 1);
     const [old, key] = [entries.get(id), outcome.keys.get(id)];
     entries.delete(id);
     if (!key) continue;
     const { ttl_ms, has_new_ttl, ...value } = key;
-    // NX, SETNX and a script that tests for the key all leave a key alone if it exists.
-    const may_claim = !keys.has(id) && value.type === 'string' && created.length <= claims_max;
-    const is_claim = may_claim
-      ? !sets_value(await run(new Map([...keys, [id, key]])), id)
-      : old?.is_claim && !sets_value(outcome, id);
     /** @type {Entry} */
     const entry = { value };
     if (ttl_ms)
       entry.expiry = has_new_ttl ? { ttl_ms, set_s: Math.floor(now_ms / 1000) } : old?.expiry;
-    if (is_claim) entry.is_claim = true;
     entries.set(id, entry);
   }
   return written;
@@ -158,7 +146,7 @@ async function apply({ entries, versions }, run, keys, outcome, now_ms) {
 function described(id, entry) {
   const { value, expiry, ...flags } = entry ?? {};
   const items = value?.items.map((item) => item.map(readable));
-  return { id: label_of(id), type: value?.type, items, ttl_ms: expiry?.ttl_ms, ...flags };
+  return { id: label_of(id), type: value?.type, items, ...expiry, ...flags };
 }
 
 /**
@@ -263,9 +251,9 @@ export async function start_redis(contents, strings) {
       }
       if (expire === undefined)
         return [...state.entries].map(([id, entry]) => described(id, entry));
-      for (const [id, { value, is_claim }] of state.entries) {
+      for (const [id, { value }] of state.entries) {
         if (label_of(id) !== expire) continue;
-        state.entries.set(id, { value, ...(is_claim && { is_claim }), has_expired: true });
+        state.entries.set(id, { value, has_expired: true });
         if (versions.has(id)) versions.set(id, versions.get(id) + 1);
       }
       return { state: saved(state) };

@@ -8,6 +8,7 @@ import { InputError, project_root, relative_path } from '../project/input.mjs';
 import * as migrations from '../project/migrations.mjs';
 import { prisma_drift, prisma_sql, read_prisma_schema } from '../project/prisma_schema.mjs';
 import { read_catalog } from './catalog.mjs';
+import { DefaultGrants } from './supabase_grants.mjs';
 import { with_simulated_clock } from './sql_text.mjs';
 
 /** @typedef {import('../project/tools.mjs').Tools} Tools */
@@ -21,6 +22,7 @@ import { with_simulated_clock } from './sql_text.mjs';
  * @property {Client} owner
  * @property {Set<string>} added_roles  the migrations use them, but do not create them
  * @property {string[]} assumptions
+ * @property {boolean} [lacks_vectors]  the type vector is only a stand-in
  */
 
 /** `new` begins a file of tables that the migrations lack with this line. */
@@ -41,23 +43,30 @@ const no_operations =
 /** Gives the project its new roles, and derives the extensions' random values from the seed. */
 const adopt_new_objects = `DO $$ DECLARE statement text; BEGIN
   FOR statement IN
-    SELECT format('GRANT %I TO postgres', rolname) FROM pg_roles
-    WHERE oid >= 16384 AND NOT pg_has_role('postgres', oid, 'MEMBER')
+    SELECT format('GRANT %I TO postgres WITH ADMIN OPTION', rolname) FROM pg_roles
+    WHERE oid >= 16384 AND NOT pg_has_role('postgres', oid, 'USAGE')
       AND NOT pg_has_role(oid, 'postgres', 'MEMBER')
     UNION ALL
     SELECT format('CREATE OR REPLACE FUNCTION %s RETURNS %s STRICT RETURN %s', oid::regprocedure,
       prorettype::regtype, CASE WHEN prorettype = 'uuid'::regtype THEN 'pg_catalog.gen_random_uuid()'
-      ELSE '(SELECT string_agg(set_byte(''0'', 0, floor(random() * 256)::int), '''') FROM generate_series(1, $1))' END)
+      ELSE '(SELECT string_agg(set_byte(''0'', 0, floor(netsplit.random_for_id() * 256)::int), '''') FROM generate_series(1, $1))' END)
     FROM pg_proc WHERE probin IS NOT NULL AND proname IN ('gen_random_uuid', 'gen_random_bytes',
       'uuid_generate_v1', 'uuid_generate_v1mc', 'uuid_generate_v4')
   LOOP EXECUTE statement; END LOOP; END $$`;
+
+/** A column of this type keeps its text, but has none of the operators of pgvector. */
+const vector_type = `CREATE TYPE vector;
+  CREATE FUNCTION netsplit.vector_in(cstring) RETURNS vector STRICT IMMUTABLE LANGUAGE internal AS 'textin';
+  CREATE FUNCTION netsplit.vector_out(vector) RETURNS cstring STRICT IMMUTABLE LANGUAGE internal AS 'textout';
+  CREATE TYPE vector (INPUT = netsplit.vector_in, OUTPUT = netsplit.vector_out,
+    TYPMOD_IN = varchartypmodin, TYPMOD_OUT = varchartypmodout, LIKE = text)`;
 
 /** @type {(migration: Migration, line: number) => string} */
 const place_of = ({ file, is_generated }, line) =>
   relative_path('', file) + (is_generated ? '' : `:${line}`);
 
 /** @type {(sql: string) => string} */
-const shortened = (sql) => sql.replace(/\s+/g, ' ').replace(/^(.{120}).{4,}/, '$1...');
+const shortened = (sql) => sql.replace(/\s+/g, ' ').replace(/^(.{120}).{4,}/, '$1…');
 
 /** @type {(place: string, sql: string, why: string, advice?: string) => InputError} */
 function failure(place, sql, why, advice = `fix the migrations, or ${migrations.dump_advice}`) {
@@ -133,20 +142,40 @@ async function execute(session, statement, place) {
     await add_missing_roles(session, statement, place);
     const new_owner = node.newowner ?? node.cmds?.[0].AlterTableCmd?.newowner;
     if (added_roles.has(new_owner?.rolename)) return;
+    // Only a superuser can give a role a setting that no loaded module defines, such as PostgREST's.
+    if (kind === 'AlterRoleSetStmt' && node.setstmt.name?.includes('.'))
+      return void (await admin.query(sql));
     if (!extension) return void (await owner.query(with_simulated_clock(sql)));
     const [{ name }] = (await owner.query('SELECT quote_ident(current_schema()) AS name')).rows;
-    await admin.query(`SET LOCAL search_path = ${name ?? 'public'}; ${sql}`);
+    const in_schema = `SET LOCAL search_path = ${name ?? 'public'};`;
+    const available = await admin.query('SELECT FROM pg_available_extensions WHERE name = $1', [
+      extension,
+    ]);
+    if (extension !== 'vector' || available.rowCount)
+      return void (await admin.query(`${in_schema} ${sql}`));
+    if (session.lacks_vectors) return;
+    session.lacks_vectors = true;
+    assumptions.push(
+      'pgvector is not installed, so a vector is only text, without indexes and operators',
+    );
+    const schema = node.options?.find((/** @type {any} */ one) => one.DefElem.defname === 'schema')
+      ?.DefElem.arg.String.sval;
+    await admin.query(
+      `${schema ? `SET LOCAL search_path = ${admin.escapeIdentifier(schema)};` : in_schema} ${vector_type}`,
+    );
   } catch (/** @type {any} */ error) {
     const is_omissible =
       omissible_kinds.includes(kind) || (kind === 'DoStmt' && !/\b(create|alter)\s/i.test(sql));
     const missing = /^(?:schema|relation) "(\w+)(?:\..*)?" does not exist/.exec(error.message);
     const is_schema = error.code === '3F000' || error.message.includes('.');
     if (is_omissible && is_schema && omitted_schemas.test(missing?.[1] ?? '')) return leave_out();
+    const needs_vectors = session.lacks_vectors && /vector|hnsw|ivfflat/.test(error.message);
+    if (needs_vectors && (kind === 'CreateFunctionStmt' || (kind === 'IndexStmt' && !node.unique)))
+      return leave_out();
     if (!extension || !['0A000', '58P01'].includes(error.code))
       throw failure(place, sql, error.message);
     const version = parseInt((await admin.query('SHOW server_version')).rows[0].server_version);
-    const name = { vector: 'pgvector', postgis: 'postgis-3' }[extension] ?? extension;
-    const advice = `install the extension, on Debian with "apt install postgresql-${version}-${name}"`;
+    const advice = `install the extension for PostgreSQL ${version}, or name a schema without it with the option schema`;
     throw failure(place, sql, error.message, advice);
   }
 }
@@ -211,17 +240,24 @@ async function missing_unique_keys(admin, schema) {
  * @param {SchemaSource} project
  */
 export function read_schema(tools, { route, path, ...project }) {
-  const names_prisma = typeof path === 'string' && migrations.is_prisma_schema(path);
-  const prisma = names_prisma
-    ? (project.prisma_schema ?? read_prisma_schema(tools, project_root(route), path))
-    : project.prisma_schema;
-  /** @type {Migration[]} */
-  let found = [];
-  if (path && !names_prisma) found = [path].flat().flatMap(migrations.named_migrations);
-  else if (!prisma) found = migrations.find_migrations(tools, route);
-  else if (prisma.provider === 'postgresql')
-    found = migrations.prisma_migrations(tools, route, prisma.folder);
-  return { prisma, found, assumptions: path ? [] : migrations.unapplied_files(route, found) };
+  const paths = [path ?? []].flat();
+  const prisma_path = paths.find(migrations.is_prisma_schema);
+  const prisma =
+    project.prisma_schema ??
+    (prisma_path ? read_prisma_schema(tools, project_root(route), prisma_path) : null);
+  const of_prisma = () =>
+    prisma?.provider === 'postgresql'
+      ? migrations.prisma_migrations(tools, route, prisma.folder)
+      : [];
+  if (!path) {
+    const found = prisma ? of_prisma() : migrations.find_migrations(tools, route);
+    return { prisma, found, assumptions: migrations.unapplied_files(route, found) };
+  }
+  const found = paths.filter((one) => one !== prisma_path).flatMap(migrations.named_migrations);
+  const [unapplied] = prisma_path && found.length === 0 ? of_prisma() : [];
+  const assumption = (/** @type {Migration} */ { file }) =>
+    `the tables come from Prisma's schema alone, without ${relative_path('', file)} and the other migrations`;
+  return { prisma, found, assumptions: unapplied ? [assumption(unapplied)] : [] };
 }
 
 /**
@@ -233,7 +269,8 @@ export function read_schema(tools, { route, path, ...project }) {
 export async function create_schema(tools, postgres, project) {
   const { prisma, found, assumptions } = read_schema(tools, project);
   const { admin } = postgres;
-  if (project.uses_supabase || found.some(migrations.is_for_supabase)) {
+  const is_supabase = project.uses_supabase || found.some(migrations.is_for_supabase);
+  if (is_supabase) {
     await admin.query(readFileSync(new URL('supabase.sql', import.meta.url), 'utf8'));
     await admin.query(adopt_new_objects);
   }
@@ -243,7 +280,13 @@ export async function create_schema(tools, postgres, project) {
   const session = { admin, owner, added_roles: new Set(), assumptions };
   try {
     await owner.query('SET seed TO -0.7109');
-    for (const migration of found) await apply(tools, session, migration);
+    const grants = is_supabase ? new DefaultGrants(owner, found) : undefined;
+    for (const migration of found) {
+      await grants?.prepare(migration, migration.sql.startsWith(guess_marker));
+      await apply(tools, session, migration);
+    }
+    await grants?.restore();
+    if (project.uses_supabase) assumptions.push(...(grants?.assumptions() ?? []));
     if (!prisma) return { files: found.map(({ file }) => file), assumptions };
 
     const file = prisma.files[0][0];

@@ -80,6 +80,7 @@ export function without_timeouts(sql) {
   return edited(sql, edits);
 }
 
+const write_keywords = ['insert', 'update', 'delete', 'merge'];
 const data_keywords =
   'select insert update delete merge truncate table perform execute lock open fetch'.split(' ');
 
@@ -103,10 +104,11 @@ const clause_ends = {
 /**
  * Inserts a pause before each statement of a function's body that reads or writes data. The pauses
  * add no lines, and leave FOUND and ROW_COUNT as they are. `readers` are the names of the functions
- * that read data, but have no pauses of their own.
- * @type {(body: string, language: 'plpgsql' | 'sql', readers?: string[]) => string}
+ * that read data, but have no pauses of their own. `report` returns the code that precedes a write of
+ * PL/pgSQL, or the whole function if it gets no words.
+ * @type {(body: string, language: 'plpgsql' | 'sql', readers?: string[], report?: (words: string[]) => string) => string}
  */
-export function with_pauses(body, language, readers = []) {
+export function with_pauses(body, language, readers = [], report = () => '') {
   const tokens = tokens_of(body);
   const words = tokens.map(({ text }) => text.toLowerCase());
   const data_words = new Set([
@@ -122,6 +124,7 @@ export function with_pauses(body, language, readers = []) {
     const word = words[i];
     if (['declare', 'begin', 'else', 'loop', 'exception', ';', '#'].includes(word)) {
       is_declaring = word === 'declare';
+      if (i === words.indexOf('begin')) edits.push([tokens[i].end, report([])]);
       end = i + (word === '#' ? 3 : 1); // an option, such as #variable_conflict use_column
       continue;
     }
@@ -143,9 +146,15 @@ export function with_pauses(body, language, readers = []) {
       if (word !== 'when' || cases.at(-1))
         edits.push([start, `${word} NOT netsplit.pause() THEN `]);
     } else {
+      const is_write =
+        write_keywords.includes(word) ||
+        (word === 'with' &&
+          clause.some(
+            (one, j) => write_keywords.includes(one) && !['for', 'key'].includes(clause[j - 1]),
+          ));
       edits.push([
         words[i - 1] === '>>' ? tokens[i - 3].start : start,
-        'ASSERT netsplit.pause(); ',
+        `ASSERT netsplit.pause(); ${is_write ? report(clause) : ''}`,
       ]);
     }
   }
@@ -180,3 +189,10 @@ export function statement_kinds(sql) {
   known_kinds.set(sql, kinds);
   return kinds;
 }
+
+/** @param {{ sql: string }} [statement] */
+export const excerpt = (statement) =>
+  `"${statement?.sql
+    .replace(/\s+/g, ' ')
+    .trim()
+    .replace(/^(.{60}).+/u, '$1…')}"`;

@@ -9,7 +9,7 @@ CREATE ROLE supabase_auth_admin;
 CREATE ROLE supabase_storage_admin;
 CREATE ROLE dashboard_user;
 GRANT anon, authenticated, service_role, authenticator, supabase_admin, supabase_auth_admin,
-  supabase_storage_admin, dashboard_user TO postgres;
+  supabase_storage_admin, dashboard_user TO postgres WITH ADMIN OPTION;
 ALTER ROLE postgres BYPASSRLS;
 
 CREATE SCHEMA extensions AUTHORIZATION postgres;

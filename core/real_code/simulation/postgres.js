@@ -1,26 +1,17 @@
 // The node for a real PostgreSQL. Its data and its sessions are hashes, and each of its steps is a
 // question to core/real_code/servers/postgres_steps.mjs. The node decides when a session continues.
 import { Part } from 'netsplit/parts/part.js';
-import { with_replaced_words } from '../comparison/app_outcome.js';
-import { ask, withhold_proof } from './recorded.js';
+import { ask, with_record, withhold_proof } from './recorded.js';
 
 /** @typedef {{ name: string, status: "idle" | "paused" | "waiting" | "ready" }} Session */
-/**
- * @typedef {object} ChangedTable  how a table differs from its initial rows
- * @property {string} table
- * @property {string[]} key  the columns of its primary key
- * @property {boolean} has_others  some initial rows are unchanged
- * @property {TableRow[]} removed
- * @property {TableRow[]} added
- */
 
 // The server notices after this long that the client of an open transaction has gone.
 const idle_timeout = '10s';
 
-/** @type {(postgres: { disk: { data: string } }) => ChangedTable[]} */
-const changed_tables = ({ disk }) => ask('postgres', { data: disk.data });
+/** @type {(postgres: { disk: { data: string } }) => import('../comparison/table_rows.js').ChangedTable[]} */
+export const changed_tables = ({ disk }) => ask('postgres', { data: disk.data });
 
-/** @type {(row: TableRow) => any} Each write would list the time of its update. */
+/** @type {(row: Record<string, any>) => any} Each write would list the time of its update. */
 const readable = (row) =>
   Object.fromEntries(
     Object.entries(row)
@@ -28,7 +19,7 @@ const readable = (row) =>
       .map(([column, value]) => [column, value?.decimal ?? value]),
   );
 
-/** @type {(key: string[], rows: TableRow[]) => [unknown, TableRow][]} Without a key, rows are numbered. */
+/** @type {(key: string[], rows: Record<string, any>[]) => [unknown, TableRow][]} Without a key, rows are numbered. */
 const by_key = (key, rows) =>
   rows.map(readable).map((row, i) => {
     const values = key.map((column) => row[column]);
@@ -47,13 +38,15 @@ const named_sessions = (sessions, names) =>
 export class Postgres extends Part {
   static shape = 'storage';
   static crashes = true;
-  static options = { initial: { usual: '', other: '' } };
+  static options = { initial: '' };
   static reductions = { reads: [] };
   static timers = { idle: {} };
 
   disk = {
-    data: this.options.initial[netsplitHost.referenceRun === 'other' ? 'other' : 'usual'],
-    _former: /** @type {string[]} */ ([]), // the random words that commits have replaced
+    data: /** @type {string} */ (this.options.initial),
+    _has_started: false, // with the other initial rows of a variation
+    _clock: 0, // near a deadline, the latest time of any client
+    _records: /** @type {string[]} */ ([]), // of the inputs of the commits
   };
   _state = ''; // while a session is open
   /** @type {Session[]} */
@@ -65,7 +58,11 @@ export class Postgres extends Part {
   }
 
   /** @type {OnCall} */
-  async Query(ctx, from, { _connection: name, _continues, _payload }) {
+  async Query(ctx, from, fields) {
+    const { _connection: name, _continues, _payload, _start, _clock = 0 } = { ...fields };
+    this.disk._clock = Math.max(this.disk._clock, _clock);
+    if (_start && !this.disk._has_started)
+      Object.assign(this.disk, { data: _start, _has_started: true });
     if (this.session(name)?.status !== (_continues ? 'idle' : undefined))
       throw new Failure('connection closed');
     ctx.cancel('idle', { name });
@@ -83,7 +80,7 @@ export class Postgres extends Part {
       response = this.step(name, 'resume', _payload);
     }
     if (this.session(name)) ctx.after(idle_timeout, 'idle', { name });
-    return response;
+    return _clock > 0 ? { ...response, _clock: this.disk._clock } : response;
   }
 
   /** @type {OnRequest} */
@@ -106,43 +103,46 @@ export class Postgres extends Part {
       session: names.indexOf(name),
       kind,
       payload,
+      now: this.disk._clock || undefined,
     };
-    const { state, data, sessions, replaced, reply, summary, doubt, is_deadlock } = ask(
-      'postgres',
-      question,
-    );
+    const step = ask('postgres', question);
+    const { state, data, sessions, reply, summary, doubt, is_deadlock } = step;
     if (doubt) withhold_proof(doubt);
     if (is_deadlock)
       netsplitHost.remark('assumption', 'a request may fail with a deadlock, as some runs do');
     this._state = state === data ? '' : state;
     this._sessions = named_sessions(sessions, names);
     this.disk.data = data;
-    for (const [before, after] of replaced)
-      this.disk._former = with_replaced_words(this.disk._former, before, after);
+    this.noteStep(step);
     return reply && { _payload: reply, summary };
+  }
+
+  /** @param {Record<string, any>} step */
+  noteStep({ record }) {
+    this.disk._records = with_record(this.disk._records, record);
   }
 
   /** @type {(table: string) => TableRow[]} For the properties of a test file. */
   rows(table) {
-    return ask('postgres', { data: this.disk.data, table });
+    /** @type {TableRow[]} */
+    const rows = ask('postgres', { data: this.disk.data, table });
+    for (const row of rows) {
+      for (const column of Object.keys(row).filter(
+        (name) => typeof row[name] === 'object' && row[name] && '_is_secret' in row[name],
+      )) {
+        const reason = `a property reads ${table}.${column}, whose value counts as a secret; in the test, use a value of fewer than 8 characters`;
+        Object.defineProperty(row, column, {
+          enumerable: false,
+          get: () => netsplitHost.refuse(reason),
+        });
+      }
+    }
+    return rows;
   }
 
   /** @type {(table: string, id: Key) => TableRow | null} */
   row(table, id) {
     return this.rows(table).find((row) => row.id === id) ?? null;
-  }
-
-  /** @returns {import("netsplit/parts/comparison.js").Outcome} It lists only what differs from the initial rows. */
-  records() {
-    return Object.fromEntries(
-      changed_tables(this).map(({ table, has_others, removed, added }) => [
-        table,
-        [
-          ...added.map((row) => (has_others ? { ...row, '#': {} } : row)),
-          ...removed.map((row) => ({ ...row, '#': { is_removed: true, has_others } })),
-        ],
-      ]),
-    );
   }
 
   /** @type {(postgres: any, other?: any) => Record<string, Map<unknown, TableRow>>} */

@@ -10,7 +10,9 @@ import { server_errors } from './service.js';
  * @property {Map<number, object>} _timers
  * @property {Map<number, number>} _transactions  the database's id for each call that began one
  * @property {boolean} _may_fail  one more call may meet a server error
- * @property {number} _stall  the number of calls after which a reference run stalls the process, or -1
+ * @property {number} _stall  the number of calls after which released/senders.js stalls it, or -1
+ * @property {string} _start  the other initial rows of a variation
+ * @property {number} _clock  near a deadline, the time of its request, which the stores pass on; or 0
  * @property {(request: number, response: Fields) => void} respond
  */
 
@@ -33,6 +35,8 @@ const send = (ctx, process, command) => {
     return void setTimeout(() => send(ctx, process, command), stall_ms);
   const { call, to, message, transaction, is_http } = command;
   const fields = { ...command.fields };
+  if (process._clock > 0 && (to === 'db' || to === 'redis')) fields._clock = process._clock;
+  if (process._start && message === 'Query') fields._start = process._start;
   if (is_http && process._may_fail && ctx.chance('10%')) {
     process._may_fail = false;
     fields._error =
@@ -57,10 +61,18 @@ const await_response = (ctx, process, call, begins, response) => {
   response.then(
     (result) => {
       if (begins) process._transactions.set(call, result);
-      feed(ctx, process, { call, result: begins ? null : result });
+      feed_after_timers(ctx, process, { call, result: begins ? null : result });
     },
-    ({ code }) => feed(ctx, process, { call, failure: code }),
+    ({ code }) => feed_after_timers(ctx, process, { call, failure: code }),
   );
+};
+
+// After a pause, the process must learn that time has passed before it sees a response.
+/** @type {typeof feed} */
+const feed_after_timers = (ctx, process, event) => {
+  if (process._clock === 0) return feed(ctx, process, event);
+  const now = { ...event.result }._clock;
+  setTimeout(() => feed(ctx, process, { ...event, now }), 0);
 };
 
 /** @type {(ctx: Context, process: Process, timer: number, delay_ms: number) => void} */
@@ -86,6 +98,7 @@ const feed = (ctx, process, event) => {
   process._events.push(JSON.stringify(event));
   for (const command of JSON.parse(commands_after(process._events))) {
     if ('refusal' in command) netsplitHost.refuse(command.refusal);
+    else if ('remark' in command) netsplitHost.remark(command.remark, command.text);
     else if ('log' in command) console.log(command.log);
     else if ('call' in command) send(ctx, process, command);
     else if ('timer' in command) set_timer(ctx, process, command.timer, command.delay_ms);
@@ -101,11 +114,26 @@ const feed = (ctx, process, event) => {
 const begin = (
   ctx,
   process,
-  { number, now, seed, day, shift, _explains, _may_fail, _stall },
+  {
+    number,
+    now,
+    seed,
+    day,
+    shift,
+    _explains,
+    _may_fail,
+    _stall,
+    _start,
+    _inputs,
+    _lapse_ms,
+    _shares_clock,
+  },
   id,
 ) => {
   if (_may_fail) process._may_fail = true;
   if (_stall) process._stall = _stall;
+  if (_start) process._start = _start;
+  if (_shares_clock) process._clock = Math.max(process._clock, now);
   feed(ctx, process, {
     request: id,
     number,
@@ -114,6 +142,8 @@ const begin = (
     explains: _explains,
     day,
     shift,
+    inputs: _inputs,
+    lapse_ms: _lapse_ms,
     ...(!process.is_fresh && !has_own_process && { is_shared: true }),
   });
 };
@@ -129,6 +159,8 @@ const fresh_process = () => {
     is_fresh: true,
     _may_fail: false,
     _stall: -1,
+    _start: '',
+    _clock: 0,
     _events: [],
     _timers: new Map(),
     _transactions: new Map(),
@@ -146,6 +178,8 @@ export class App {
   is_fresh = false;
   _may_fail = false;
   _stall = -1;
+  _start = '';
+  _clock = 0;
   // An object in a field would rule out the model checker's reductions, even if it never changed.
   /** @type {any} */ _events = null;
   /** @type {any} */ _timers = null;

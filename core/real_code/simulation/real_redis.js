@@ -1,49 +1,13 @@
 // The node for a real Redis server. Its keys are a hash that core/real_code/servers/redis_server.mjs
 // has given to them, and the node's timers decide when they expire.
 import { Part } from 'netsplit/parts/part.js';
-import { with_replaced_words } from '../comparison/app_outcome.js';
-import { ask, withhold_proof } from './recorded.js';
-
-/**
- * @typedef {object} RedisKey
- * @property {string} id
- * @property {string} [type]  a key that does not exist has none
- * @property {string[][]} items  the arguments that add each member
- * @property {number} [ttl_ms]
- * @property {boolean} [is_claim]  it was set only because it was absent, as a lock is
- * @property {boolean} [has_expired]
- */
+import { value_of } from '../comparison/redis_values.js';
+import { ask, with_record, withhold_proof } from './recorded.js';
 
 const day_ms = 86_400_000;
 
-/** @type {(state: string) => RedisKey[]} */
-const keys_of = (state) => ask('redis', { state });
-
-/** @type {(key: RedisKey) => any} The ids of a stream's entries are times, so they are left out. */
-const value_of = ({ type, items }) => {
-  if (type === 'string') return items[0][0];
-  if (type === 'hash') return new Map(items.map(([field, value]) => [field, value]));
-  if (type === 'zset') return new Map(items.map(([score, member]) => [member, score]));
-  return type === 'stream' ? items.map((entry) => entry.slice(1)) : items.flat();
-};
-
-// Each member is a record of its own, because generated ids sort differently in each run.
-/** @type {(key: RedisKey) => unknown[]} */
-const compared_values = (key) => {
-  const value = value_of(key);
-  if (value instanceof Map) return [...value].map(([name, one]) => ({ [name]: one }));
-  return key.type === 'set' ? value : [value];
-};
-
-/** @type {(before: RedisKey, after: RedisKey) => string[][]} Each old value with its successor. */
-const overwritten = (before, after) => {
-  if (before.type !== after.type || !['string', 'hash'].includes(before.type ?? '')) return [];
-  const [old, value] = [before, after].map(value_of);
-  if (before.type === 'string') return [[old, value]];
-  return [...old]
-    .filter(([field]) => value.has(field))
-    .map(([field, one]) => [one, value.get(field)]);
-};
+/** @type {(state: string) => import('../comparison/redis_values.js').RedisKey[]} */
+export const keys_of = (state) => ask('redis', { state });
 
 export class RealRedis extends Part {
   static shape = 'storage';
@@ -51,67 +15,42 @@ export class RealRedis extends Part {
   static reductions = { reads: [] };
   static timers = { expiry: {} };
 
-  /** @type {(link: Link) => any} Only a reference run of ./users.js has a handle. */
-  static connect(link) {
-    return { expireAll: () => link.call('ExpireAll', {}, { timeout: '1s' }) };
-  }
-
   /** @type {string} */
   state = this.options.initial;
-  /** @type {string[]} */
-  _former = [];
+  /** @type {string[]} Of the inputs of the writes. */
+  _records = [];
+  _clock = 0; // near a deadline, the latest time of any client
   _has_expired_key = false;
   _is_used_after_expiry = false;
 
   /** @type {OnRequest} */
-  Execute(ctx, from, { _payload: request }) {
+  Execute(ctx, from, fields) {
+    const { _payload: request, _clock = 0 } = { ...fields };
+    this._clock = Math.max(this._clock, _clock);
     this._is_used_after_expiry ||= this._has_expired_key;
-    const {
-      state,
-      result,
-      summary = null,
-      changes = [],
-      no_proof,
-    } = { ...ask('redis', { state: this.state, request }) };
+    const step = ask('redis', { state: this.state, request });
+    const { state, result, summary = null, changes = [], no_proof } = step;
     if (no_proof) withhold_proof(no_proof);
     this.state = state;
+    this.noteStep(step);
     for (const { before, after, has_new_ttl } of changes) {
-      for (const [old, value] of overwritten(before, after))
-        this._former = with_replaced_words(this._former, old, value);
       // A key that lives longer than a day outlasts any run.
       const timer = { key: after.id };
       if (has_new_ttl && after.ttl_ms <= day_ms) ctx.after(`${after.ttl_ms}ms`, 'expiry', timer);
       else if (before.ttl_ms && (has_new_ttl || !after.ttl_ms)) ctx.cancel('expiry', timer);
     }
-    return { _payload: result, value: summary };
+    return { _payload: result, value: summary, ...(_clock > 0 && { _clock: this._clock }) };
   }
 
-  /** @type {OnRequest} */
-  ExpireAll(ctx) {
-    for (const { id: key } of keys_of(this.state).filter(({ ttl_ms }) => ttl_ms)) {
-      ctx.cancel('expiry', { key });
-      this.expiry(ctx, { key });
-    }
-    return null;
+  /** @param {Record<string, any>} step */
+  noteStep({ record }) {
+    this._records = with_record(this._records, record);
   }
 
   /** @type {On<{ key: string }>} */
   expiry(ctx, { key }) {
     this.state = ask('redis', { state: this.state, expire: key }).state;
     this._has_expired_key = true;
-  }
-
-  // A run ends only after all keys have expired, so their last values are compared. No code can
-  // release its lock after a crash, so a lock that has expired instead is no difference.
-  records() {
-    return keys_of(this.state).flatMap((key) =>
-      compared_values(key).map((value) => ({
-        id: key.id,
-        value,
-        expires: Boolean(key.has_expired || key.ttl_ms),
-        '#': { is_optional: Boolean(key.has_expired && key.is_claim) },
-      })),
-    );
   }
 
   /** @type {typeof Part.publicState} */

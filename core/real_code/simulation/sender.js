@@ -4,6 +4,7 @@
 // retry, and so no run reads the simulator's clock, which would prevent a proof.
 import { is_listed } from 'netsplit/parts/outcomes.js';
 import { is_success } from '../comparison/success.js';
+import { with_record } from './recorded.js';
 import { Service } from './service.js';
 
 export const start_s = 1_767_225_600; // usual_start_date_ms in core/run/setup.h
@@ -12,46 +13,28 @@ const retry_delay_s_max = 4 * 3600;
 // A sender gives up only on a request that is rejected this often without a fault. Each of these
 // rejections makes it wait ten times as long, so that a lock of a crashed request can expire.
 const rejections_max = 4;
-// The handler's clock in an ordinary run lies between these two; see core/script/parts/generated_values.js.
-const clock_offsets_ms = {
-  early: 1000,
-  other: 1000,
-  late: 2111 + 12 * 3_600_000,
-  ordinary: 10_000,
-};
+const clock_offset_ms = 10_000;
 
-/**
- * A step of a reference run. A number is a request, with the random numbers of a delivery. The
- * requests of a race start together, or else the first one stalls after that many calls, while the
- * second one runs.
- * @typedef {number | { kind: 'race', first: number, second: number, calls: number } | Preparation} Step
- * @typedef {import('./provider.js').Preparation | import('./users.js').Preparation} Preparation
- */
+/** @typedef {{ _disturbed: string[], _retried?: boolean, _conflict?: boolean }} Disturbances */
 
-/** @type {(number: number, delivery: number) => number} */
-export const delivery_of = (number, delivery) => number + 100 * (delivery - 1);
-/** @param {number} value */
-export const number_of = (value) => value % 100;
-
-/** @param {{ _disturbed: string[], _retried?: boolean }} response */
-export const is_disturbed = (response) =>
-  response._disturbed.length > 0 || Boolean(response._retried);
+/** @param {Disturbances} response */
+const has_met_fault = (response) => response._disturbed.length > 0 || Boolean(response._retried);
+/** @param {Disturbances} response */
+export const is_disturbed = (response) => has_met_fault(response) || Boolean(response._conflict);
 
 export class Sender extends Service {
   static shape = 'client';
   static options = {
     ...Service.options,
     targets: [],
+    variations: [],
     irregularities: 1,
     ignore: [],
     failures: [],
     serverErrors: false,
     process: 'fresh',
   };
-  // In a reference run, the value is a step as JSON.
-  static get requests() {
-    return { submit: { value: netsplitHost.referenceRun ? '' : 1 } };
-  }
+  static requests = { submit: { value: 1 } };
   static responseTimeout = '20s';
   // After the last rejection, the sender waits this long for one more attempt; 0 if it makes none.
   static lastRetryDelay = 0;
@@ -61,37 +44,41 @@ export class Sender extends Service {
   _deliveries = [];
   /** @type {number[]} The requests with a delivery that has not ended. */
   _pending = [];
-  // What has happened in the run, from which causes.js derives a cause.
-  _seen = { duplicate: false, reordering: false, failure: false, swallowed: false };
-  /** @type {number[][]} Each successful delivery that has drawn a random number, and how many had been sent. */
-  _acknowledged = [];
-  /** @type {any[]} Only a reference run keeps the responses, and takes turns. */
-  _responses = [];
-  _turns = { given: 0, ended: 0 };
+  // What has happened in the run, from which comparison/causes.mjs derives a cause.
+  _seen = { duplicate: false, reordering: false, overlap: false, failure: false, swallowed: false };
+  _open_count = 0; // the deliveries that have no response yet
+  /** @type {number[]} The requests that are acknowledged, and have no work left. */
+  _done = [];
+  /** @type {number[][]} For each request, those that were done when it began, if their order is free. */
+  _after = [];
+  /** @type {string[]} Of the inputs of the successful deliveries; see comparison/inputs.mjs. */
+  _records = [];
+  /** @type {number | null} The index of the run's variation, plus one. */
+  _variation = null;
 
-  /** @type {OnAsync<{ value: any }>} */
-  async submit(ctx, { value }) {
-    if (!netsplitHost.referenceRun) return this.begin(ctx, value);
-    const turn = this._turns.given++;
-    await ctx.until(() => this._turns.ended === turn);
-    /** @type {Step} */
-    const step = JSON.parse(value);
-    if (typeof step === 'number')
-      this._responses.push({ number: number_of(step), ...(await this.request(ctx, step)) });
-    else if (step.kind !== 'race') await this.prepareReference(ctx, step);
-    else {
-      const { first, second, calls } = step;
-      const stalled = this.request(ctx, first, '', calls);
-      if (calls > 0) await ctx.sleep('1s');
-      await Promise.all([stalled, this.request(ctx, second)]);
-    }
-    this._turns.ended += 1;
+  /** @type {On<{ value: number }>} */
+  submit(ctx, { value }) {
+    const count = this.options.variations.length;
+    this._variation ??= count > 0 ? ctx.choose(count + 1) : 0;
+    this.begin(ctx, value);
+  }
+
+  /** @returns {Partial<import('../comparison/variations.mjs').Variation>} */
+  variation() {
+    return { ...this.options.variations[Number(this._variation) - 1] };
   }
 
   /** @type {(ctx: Context, value: number) => void} Starts the deliveries of a request. */
   begin() {}
-  /** @type {(ctx: Context, step: Preparation) => void | Promise<void>} */
-  prepareReference() {}
+  /** @type {(first: number, second: number) => boolean} A reference run may have them in either order. */
+  haveFreeOrder() {
+    return true;
+  }
+  /** @type {(delay_us: number, is_duplicate: boolean) => void} A delivery has waited this long for its start. */
+  noteStart() {}
+  history() {
+    return {};
+  }
   /** @type {(number: number, delivery: number) => { now: number, day?: number, shift?: number }} */
   timeOf() {
     return { now: 1000 * start_s };
@@ -107,6 +94,7 @@ export class Sender extends Service {
   async send(ctx, number, delay_us, is_duplicate = false) {
     this._pending = [...this._pending, number].sort((a, b) => a - b);
     if (delay_us > 0) await ctx.sleep(delay_us);
+    this.noteStart(delay_us, is_duplicate);
     for (let rejections = 0, waited_s = 0; ;) {
       const result = await this.attempt(
         ctx,
@@ -142,59 +130,84 @@ export class Sender extends Service {
       !is_listed(this.options.ignore, `${action}()`);
     this._seen.failure ||= is_success(response)
       ? Boolean(response._retried)
-      : is_disturbed(response);
+      : has_met_fault(response);
     this._seen.swallowed ||= is_success(response) && response._disturbed.some(matters);
     if (!this.retries(number, response, is_retry)) return 'ended';
     return is_disturbed(response) ? 'failed' : 'rejected';
   }
 
-  /** @type {(ctx: Context, value: number, remark?: string, calls_before_stall?: number) => Promise<any>} */
-  async request(ctx, value, remark = '', calls_before_stall = 0) {
-    const number = number_of(value);
+  /** @type {(ctx: Context, number: number, remark?: string, options?: object) => Promise<any>} */
+  async request(ctx, number, remark = '', options = undefined) {
     const { targets, serverErrors, process } = this.options;
     const { callee, label } = targets[number - 1];
-    while (this._deliveries.length < number) this._deliveries.push(0);
+    while (this._deliveries.length < number) {
+      this._deliveries.push(0);
+      this._after.push([]);
+    }
     const count = ++this._deliveries[number - 1];
-    const delivery = count + Math.floor(value / 100);
+    if (count === 1)
+      this._after[number - 1] = this._done.filter((one) => this.haveFreeOrder(one, number));
     this._seen.duplicate ||= count > 1;
+    this._seen.overlap ||= this._open_count > 0;
     if (process === 'fresh') noteSimplification('fresh heap');
-    const variant = netsplitHost.referenceRun;
     const { now, ...dates } = this.timeOf(number, count);
-    const response = await ctx
-      .call(
-        ctx.handlersOf('Request')[0][0],
-        'Request',
-        {
-          number,
-          now: now + clock_offsets_ms[variant ?? 'ordinary'],
-          ...dates,
-          seed: 1000 * delivery + number + (variant === 'other' ? 500 : 0),
-          _explains: variant !== null,
-          ...(process === 'shared' && { _shares: true }),
-          ...(serverErrors && count === 1 && { _may_fail: true }),
-          ...(calls_before_stall > 0 && { _stall: calls_before_stall }),
-          '_#as': [
-            callee,
-            [label, remark !== 'duplicate' && count > 1 ? 'retry' : remark]
-              .filter(Boolean)
-              .join(', '),
-          ],
-        },
-        { timeout: /** @type {typeof Sender} */ (this.constructor).responseTimeout },
-      )
-      .catch(no_response);
-    const { _body: body = '', ...others } = response;
-    const result = {
-      ...others,
-      body,
-      ...(this.options.failures.some((/** @type {string} */ text) => body.includes(text)) && {
-        failed: true,
-      }),
+    const {
+      start,
+      inputs,
+      lapse_s,
+      later_ms = 0,
+      late_request = number,
+      label: variation,
+    } = this.variation();
+    const remarks = [
+      remark !== 'duplicate' && count > 1 ? 'retry' : remark,
+      late_request === number && variation,
+    ];
+    const fields = {
+      number,
+      now: now + clock_offset_ms + later_ms,
+      ...dates,
+      seed: 1000 * count + number,
+      ...(start && { _start: start }),
+      ...(inputs && count === 1 && { _inputs: inputs }),
+      ...(lapse_s && { _lapse_ms: 1000 * lapse_s }),
+      ...((lapse_s || later_ms > 0) && { _shares_clock: true }),
+      ...(process === 'shared' && { _shares: true }),
+      ...(serverErrors && count === 1 && { _may_fail: true }),
+      '_#as': [callee, [label, ...remarks].filter(Boolean).join(', ')],
     };
-    if (result._draws && is_success(result))
-      this._acknowledged.push([delivery_of(number, delivery), this._deliveries[number - 1]]);
-    return result;
+    this._open_count += 1;
+    return this.noteResponse(number, await this.exchange(ctx, fields, options));
+  }
+
+  /** @type {(ctx: Context, fields: Record<string, any>, options?: object) => Promise<any>} */
+  exchange(ctx, fields) {
+    const timeout = /** @type {typeof Sender} */ (this.constructor).responseTimeout;
+    return ctx
+      .call(ctx.handlersOf('Request')[0][0], 'Request', fields, { timeout })
+      .catch(no_response)
+      .then(with_body);
+  }
+
+  /** @type {(number: number, response: any) => any} */
+  noteResponse(number, response) {
+    this._open_count -= 1;
+    if ({ ...this.options.targets[number - 1] }.statuses?.includes(response.status))
+      response.expected = true;
+    if (!is_success(response)) return response;
+    this._records = with_record(this._records, response._record);
+    const others = this.options.targets.map(
+      (/** @type {unknown} */ target, /** @type {number} */ i) => i + 1,
+    );
+    const matters = others.some(
+      (/** @type {number} */ one) => !this._deliveries[one - 1] && this.haveFreeOrder(number, one),
+    );
+    if (matters && response._disturbed.length === 0)
+      this._done = [...new Set([...this._done, number])].sort();
+    return response;
   }
 }
 
+/** @param {Record<string, any>} response */
+const with_body = ({ _body: body = '', ...others }) => ({ ...others, body });
 const no_response = () => ({ status: 0, _disturbed: [''] });

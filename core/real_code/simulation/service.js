@@ -1,6 +1,7 @@
 // Records the calls that the process makes to another service as effects. core/real_code/process decides
 // what a call means, and process_node.js whether it meets a server error.
 import { Api } from 'netsplit/parts/api.js';
+import { perform, updates_at } from '../comparison/ledger.js';
 
 // The effect of a call happens before the last of these errors, and not with the others.
 export const server_errors = [
@@ -9,52 +10,35 @@ export const server_errors = [
   '500 Internal Server Error after the effect',
 ];
 
-/**
- * The calls with one name share a limit, as the refunds of a charge do. A call without an amount takes
- * all that is left.
- * @typedef {{ name: string, limit: number, amount?: number }} Quota
- */
-
 export class Service extends Api {
   static reductions = { reads: ['Get', 'Read'] };
 
-  /** @type {OnCall} */
-  async Perform(ctx, from, fields) {
-    await this.record(ctx, { ...fields });
+  /** @type {(ctx: Context, from: unknown, fields: Record<string, any>) => any} */
+  Perform(ctx, from, fields) {
+    this.record(ctx, { ...fields });
   }
 
-  // The process has the response, so this call can only fail.
+  // The process has the response, and needs only the updates of that address.
   /** @type {OnRequest} */
   Read(ctx, from, fields) {
     if ('_error' in fields) throw new Failure(fields._error);
-    return null;
+    return updates_at(this.effects, fields);
+  }
+
+  // The number of the latest state of the service's objects.
+  version() {
+    return 1;
   }
 
   // Returns the number of effects up to this one.
-  /** @type {(ctx: Context, fields: Record<string, any>) => Promise<number>} */
-  async record(ctx, { action, id, idempotencyKey, _error, _notes, _quota }) {
+  /** @type {(ctx: Context, fields: Record<string, any>) => number} */
+  record(ctx, fields) {
+    const { _error } = fields;
     if (_error && _error !== server_errors.at(-1)) throw new Failure(_error);
-    const count = await this.once(ctx, idempotencyKey, { action, id }, () =>
-      this.effects.push({
-        action,
-        id,
-        ...(_notes && { _notes }),
-        ...(_quota && { _used: [_quota.name, this.take(_quota)] }),
-      }),
-    );
-    if (_error) throw new Failure(_error);
+    const { count = 0, failure = _error } = perform(this.disk, fields, this.version());
+    if (failure === 'key reused') netsplitHost.remark('reused_key', ctx.self.name);
+    if (failure) throw new Failure(failure);
     return count;
-  }
-
-  /** @param {Quota} quota */
-  take({ name, limit, amount }) {
-    const left = this.effects.reduce(
-      (rest, { _used }) => (_used?.[0] === name ? rest - _used[1] : rest),
-      limit,
-    );
-    if (left <= 0) throw new Failure('already done');
-    if (Number(amount) > left) throw new Failure('amount too large');
-    return amount ?? left;
   }
 
   // The call itself shows its arguments, so an explanation only counts the effects.

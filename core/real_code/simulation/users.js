@@ -1,16 +1,14 @@
 // The users of an endpoint. Each request is sent together with the first one, or a little later. A request
 // that `repeats` may also be sent twice, as by a double click, and is retried while its outcome is unknown.
 import { is_success } from '../comparison/success.js';
-import { Sender, is_disturbed, number_of, start_s } from './sender.js';
+import { Sender, is_disturbed, start_s } from './sender.js';
 
 const turn_us = 2_000_000;
-
-/** @typedef {{ kind: 'expire_keys' } | { kind: 'wait', seconds: number }} Preparation */
 
 export class Users extends Sender {
   static responseTimeout = '50s';
 
-  /** @type {Record<string, { status: number, body?: string, location?: string }>} The first success of each request, or else its latest response. */
+  /** @type {Record<string, import('../comparison/outcome.mjs').Response>} The first success of each request, or else its latest response. */
   responses = {};
   _waited_s = 0;
 
@@ -19,7 +17,9 @@ export class Users extends Sender {
     const { targets, irregularities } = this.options;
     if (!targets[number - 1] || this._deliveries[number - 1] > 0 || this._pending.includes(number))
       return;
-    const delay_us = number > 1 ? ctx.choose(2) * (number - 1) * turn_us : 0;
+    const { late_request, delay_ms = 0 } = this.variation();
+    let delay_us = 1000 * delay_ms;
+    if (number !== late_request) delay_us = number > 1 ? ctx.choose(2) * (number - 1) * turn_us : 0;
     this.send(ctx, number, delay_us);
     if (
       !targets[number - 1].repeats ||
@@ -28,13 +28,18 @@ export class Users extends Sender {
     )
       return;
     this._irregularities += 1;
-    this.send(ctx, number, ctx.choose(2) ? targets.length * turn_us : delay_us, true);
+    this.send(
+      ctx,
+      number,
+      ctx.choose(2) ? Math.max(targets.length * turn_us, delay_us) : delay_us,
+      true,
+    );
   }
 
-  /** @type {Sender["prepareReference"]} */
-  async prepareReference(ctx, step) {
-    if (step.kind === 'expire_keys') await /** @type {any} */ (ctx.parts).redis.expireAll();
-    if (step.kind === 'wait') this._waited_s += step.seconds;
+  /** @type {Sender["noteStart"]} These few seconds matter only if the run is near a deadline. */
+  noteStart(delay_us) {
+    const { lapse_s, later_ms } = this.variation();
+    if (lapse_s || later_ms) this.noteWait(Math.floor(delay_us / 1_000_000));
   }
 
   timeOf() {
@@ -49,36 +54,31 @@ export class Users extends Sender {
     };
   }
 
-  history() {
-    return { waited_s: this._waited_s };
-  }
-
   /** @param {number} waited_s */
   noteWait(waited_s) {
     this._waited_s = Math.max(this._waited_s, waited_s);
   }
 
   /** @type {Sender["request"]} */
-  async request(ctx, value, remark, calls_before_stall) {
-    const response = await super.request(
-      ctx,
-      value,
-      remark === 'late' ? '' : remark,
-      calls_before_stall,
-    );
-    const { status, body, location, failed } = response;
-    // A reference run repeats a request in order to show the response to the duplicate.
-    if (
-      !is_success(this.responses[number_of(value)]) ||
-      (netsplitHost.referenceRun && is_success(response))
-    )
-      this.responses[number_of(value)] = {
+  async request(ctx, number, remark, options) {
+    const response = await super.request(ctx, number, remark === 'late' ? '' : remark, options);
+    const { status, body, location, cookies, failed, expected } = response;
+    if (this.replacesResponse(number, response)) {
+      this.responses[number] = {
         status,
         body,
         ...(location && { location }),
+        ...(cookies && { cookies }),
         ...(failed && { failed }),
+        ...(expected && { expected }),
       };
+    }
     return response;
+  }
+
+  /** @type {(number: number, response?: any) => boolean} */
+  replacesResponse(number) {
+    return !is_success(this.responses[number]);
   }
 
   // A status such as 409 is final, unless an earlier attempt may still hold a lock.
@@ -90,9 +90,5 @@ export class Users extends Sender {
       (is_disturbed(response) ||
         (!is_success(this.responses[number]) && (response.status >= 500 || is_retry)))
     );
-  }
-
-  clockLead() {
-    return this._waited_s * this.options.targets.length + 120;
   }
 }

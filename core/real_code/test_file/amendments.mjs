@@ -313,7 +313,7 @@ const signing_in = ({ catalog }) =>
   });
 
 /** @type {(evidence: Evidence, outcome: Outcome) => Amendment[]} No observation points to these. */
-function blind_guesses({ draft, catalog }, { queries, calls }) {
+function blind_guesses({ draft, catalog }, { queries, calls, is_success }) {
   const { kind, signature, env } = draft;
   const own = leaves(draft, ['body', 'params', 'query', 'objects', 'user']).filter(
     ([path]) => path.join() !== 'user,id',
@@ -328,7 +328,10 @@ function blind_guesses({ draft, catalog }, { queries, calls }) {
     ...Object.entries(formats).map(([name, value]) => setting(false, ['signature', name], value)),
     // An interval must end after its start.
     ...own.filter(([, value]) => value === future).map(([path]) => setting(false, path, later)),
-    ...[...own, ...leaves(draft, ['env'])].map(([path]) => setting(false, path, undefined)),
+    // A request that succeeds keeps the fields that the handler reads, because NULL equals nothing.
+    ...[...(is_success ? [] : own), ...leaves(draft, ['env'])].map(([path]) =>
+      setting(false, path, undefined),
+    ),
     ...invented.flatMap(([, old]) =>
       values.flatMap((value) => replacing(false, draft, old, () => value)),
     ),

@@ -67,7 +67,7 @@ export async function best_trial(trials, first) {
     const needed = amendments_for(evidence(trial)).filter(
       ({ is_needed, key }) => is_needed && !made.has(key) && made.add(key),
     );
-    if (needed.length === 0 || trials.count > trials_max) return trial;
+    if (needed.length === 0 || trials.count > trials_max || trials.is_out_of_time) return trial;
     const together = await amended(trial, needed);
     for (const one of together ? [] : needed) {
       const next = await amended(trial, [one]);
@@ -88,7 +88,8 @@ export async function best_trial(trials, first) {
       ({ is_needed, key }) => !is_needed && scores_at_guess.get(key) !== score,
     );
     const guess = open.find(({ key }) => !scores_at_guess.has(key)) ?? open[0];
-    if (guess && trials.count < guessing_trials_max / (best.outcomes.some(has_effect) ? 3 : 1)) {
+    const count_max = guessing_trials_max / (best.outcomes.some(has_effect) ? 3 : 1);
+    if (guess && trials.count < count_max && !trials.is_out_of_time) {
       scores_at_guess.set(guess.key, score);
       const [trial, own] = [await amended(best, [guess]), new Set(made)];
       const next = trial && (await settled(trial, own));

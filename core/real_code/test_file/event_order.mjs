@@ -4,16 +4,36 @@ import { links } from './stripe_model.mjs';
 
 /** @typedef {{ about?: unknown, type: unknown, id: unknown, linked: unknown[], series?: unknown, period?: string }} Subject */
 
+/** @type {(value: unknown) => unknown} The first one that an event names, at any depth. */
+function subscription_in(value) {
+  for (const [name, one] of Object.entries(typeof value === 'object' ? (value ?? {}) : {})) {
+    const found = /^subscription_?(id|code)?$/i.test(name)
+      ? (one?.id ?? one)
+      : subscription_in(one);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** @type {(given: any) => Subject} If a header has the type, the body is the object itself. */
+function other_subject({ about, body: given_body, headers }) {
+  const body = Object(given_body);
+  const topic = Object.entries(headers ?? {}).find(([name]) =>
+    /-(topic|event|event-(type|name))$/i.test(name),
+  )?.[1];
+  const own_type = body.type ?? body.event ?? body.event_type ?? body.meta?.event_name;
+  const id =
+    body.data?.id ?? body.data?.object?.id ?? (own_type === undefined ? body.id : undefined);
+  const series = JSON.stringify(subscription_in(body));
+  return { about, type: own_type ?? topic, id, linked: ['any other type'], series, period: id };
+}
+
 /** @type {(given: any, from_stripe: any) => Subject} */
 function subject_of(given, from_stripe) {
-  if (!from_stripe) {
-    const body = Object(given.body);
-    const type = body.type ?? body.event ?? body.event_type ?? body.meta?.event_name;
-    const id = body.data?.id ?? body.data?.object?.id;
-    return { about: given.about, type, id, linked: ['any other type'] };
-  }
+  if (!from_stripe) return other_subject(given);
   const { object } = from_stripe.data;
   const linked = [object.id, ...Object.keys(links).flatMap((name) => object[name] ?? [])];
+  if (object.invoice === 'in_1') linked.push('pi_1'); // which has paid that invoice
   // A customer's subscriptions follow each other, and so do the periods of a subscription.
   const series = { subscription: object.customer, invoice: object.subscription }[
     String(object.object)

@@ -68,7 +68,10 @@ export function stripe_events({ types: named, env, objects }) {
   const metadata = { ...objects[kind_of(type)]?.metadata };
   const own_ids = Object.keys(metadata).filter((name) => purchase_ids.test(name));
   for (const name of own_ids) metadata[name] = metadata[name].replace(/1$/, '2');
-  const object = { ...(second_purchases[type] ?? other), ...(own_ids.length > 0 && { metadata }) };
+  const is_subscription =
+    type.startsWith('checkout') && objects['checkout.session']?.mode !== 'payment';
+  const purchase = is_subscription ? { id: 'cs_2' } : second_purchases[type];
+  const object = { ...(purchase ?? other), ...(own_ids.length > 0 && { metadata }) };
   const comment = 'it can race with the first one';
   items.splice(types.indexOf(type) + 1, 0, { label: 'second', value: { type, object }, comment });
   return items;

@@ -3,7 +3,7 @@
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { database_advice, database_of } from '../process/databases.js';
+import { database_advice, database_of, is_store } from '../process/databases.js';
 import { bundle_project, uses_postgres } from '../project/bundle.mjs';
 import { nodes_of } from '../project/call_sites.mjs';
 import {
@@ -16,6 +16,7 @@ import {
 import { is_library, replacement_of, runtime } from '../project/modules.mjs';
 import { prisma_assets } from '../project/prisma_modules.mjs';
 import { read_prisma_schema } from '../project/prisma_schema.mjs';
+import { show_progress } from '../project/progress.mjs';
 import { ProjectHost } from '../project/project_host.mjs';
 import { guess_marker } from '../servers/schema.mjs';
 import { best_trial, has_effect, one_line } from './best_trial.mjs';
@@ -39,7 +40,13 @@ const essential_packages =
 function provide_stubs(build, stubs) {
   build.onResolve({ filter: /^@?\w[^:]*$/ }, async (/** @type {any} */ given) => {
     const { path, importer, kind, resolveDir, pluginData } = given;
-    if (pluginData === 'own' || is_library(importer) || essential_packages.test(path)) return;
+    if (
+      pluginData === 'own' ||
+      is_library(importer) ||
+      essential_packages.test(path) ||
+      is_store(path)
+    )
+      return;
     const { errors } = await build.resolve(path, { importer, kind, resolveDir, pluginData: 'own' });
     if (errors.length === 0 && !service_packages.test(path)) return;
     stubs.add(path);
@@ -86,6 +93,7 @@ export async function new_test_file(tools, file, route) {
     );
   check_platform('--for');
   const root = project_root(route);
+  show_progress(`Bundling ${route}`);
   const found_schema = read_prisma_schema(tools, root, undefined, true);
   /** @type {Set<string>} */
   const stubs = new Set();
@@ -117,6 +125,7 @@ export async function new_test_file(tools, file, route) {
 
   const prisma_schema = clients.has('prisma') ? found_schema : null;
   const source = { route: resolve(route), prisma_schema, uses_supabase: clients.has('postgrest') };
+  show_progress('Applying the schema');
   const opened = uses_postgres(clients) ? await open_database(tools, source) : {};
   const host = new ProjectHost(code, prisma_schema ? prisma_assets(tools) : {});
   const redis = clients.has('redis') ? await host.add_redis({}) : undefined;
@@ -126,6 +135,8 @@ export async function new_test_file(tools, file, route) {
   const best = await best_trial(trials, first);
 
   const notes = open_tasks(best, opened.error);
+  if (trials.is_out_of_time)
+    notes.push('// TODO: the trials ended at their time limit, so this test may lack inputs.');
   if (best.draft.sql.length > 0)
     notes.push(...save_guessed_schema(file, best.draft.sql, opened.files ?? []));
   if (prisma_schema && prisma_schema.provider !== 'postgresql')

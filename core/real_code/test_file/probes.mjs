@@ -42,13 +42,15 @@ export function with_probes(tools, path, source) {
   /** @type {[number, string][]} */
   const insertions = [];
   const nodes = nodes_of(tools, path, source);
-  const classes = nodes.flatMap((node) => (node.type === 'NewExpression' ? [node.callee] : []));
+  const classes = new Set(
+    nodes.flatMap((node) => (node.type === 'NewExpression' ? [node.callee.start] : [])),
+  );
   for (const node of nodes) {
     const [kind, ...operands] = operands_of(node) ?? [];
     const can_wrap = operands.every(
       (one) => one === null || (one && !/^(Super|Spread)/.test(one.type)),
     );
-    if (!kind || !can_wrap || classes.some(({ start }) => start === node.start)) continue;
+    if (!kind || !can_wrap || classes.has(node.start)) continue;
     for (const [i, operand] of operands.entries()) {
       const start = ` netsplitProbe(${JSON.stringify(`${path} ${node.end}`)}, "${kind}", ${i}, (`;
       if (operand) insertions.push([operand.start, start], [operand.end, '))']);

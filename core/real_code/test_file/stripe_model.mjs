@@ -231,6 +231,14 @@ function object_of(kind, { price = 'price_1', ...changes }, all) {
     changes.id,
     changes.amount ?? 1000,
   ) ?? { id: `${kind}_1` };
+  // A subscription is paid through its invoice, and a single payment has neither.
+  if (kind === 'checkout.session') {
+    const mode =
+      changes.mode ?? (changes.payment_intent && !changes.subscription ? 'payment' : template.mode);
+    if (mode !== 'payment') template.payment_intent = null;
+    if (mode !== 'subscription') Object.assign(template, { subscription: null, invoice: null });
+    template.mode = mode;
+  }
   return { object: kind, created: start_s, livemode: false, metadata: {}, ...template, ...changes };
 }
 

@@ -26,6 +26,7 @@ import { service_name } from '../project/modules.mjs';
  * @property {string} callee  with `label`, the request as a finding shows it
  * @property {string} label
  * @property {boolean} [repeats]
+ * @property {number[]} [statuses]  that count as a success, besides those below 400
  */
 
 const events_max = 12;
@@ -42,7 +43,11 @@ const common_options = [
   'setup',
   'ignore',
   'mayRepeat',
+  'mayReorder',
+  'mayFail',
   'failures',
+  'untested',
+  'variations',
   'process',
   'irregularities',
   'schema',
@@ -160,7 +165,13 @@ function check_requests({ requests }) {
       'user',
       'arguments',
       'repeats',
+      'status',
     ]);
+    require([request.status ?? []]
+      .flat()
+      .every(
+        (one) => Number.isInteger(one) && one >= 200 && one < 600,
+      ), 'status must be a status or a list of them, as in status: [401, 429]');
     require(request.user === undefined ||
       request.user?.id !== undefined, 'a user needs an id, as in user: { id: "user_1" }');
     require(Array.isArray(request.arguments ?? []), 'arguments must be a list');
@@ -177,7 +188,9 @@ export function check_options({ kind, ...options }) {
     env = {},
     ignore = [],
     mayRepeat = [],
+    mayReorder = [],
     failures = [],
+    untested = [],
     redis = {},
     responses = {},
     irregularities = 1,
@@ -188,10 +201,12 @@ export function check_options({ kind, ...options }) {
   require(Object.values({ ...env, ...redis }).every(
     (value) => typeof value === 'string',
   ), 'each value in env and in redis must be a string');
+  for (const name of ['mayFail', 'variations'])
+    require(typeof (options[name] ?? true) === 'boolean', `${name} must be true or false`);
   (kind === 'webhook' ? check_events : check_requests)(options);
-  require([ignore, mayRepeat, failures].every(
+  require([ignore, mayRepeat, mayReorder, failures, untested].every(
     (list) => Array.isArray(list) && list.every((name) => typeof name === 'string' && name !== ''),
-  ), 'ignore, mayRepeat and failures must be lists of strings that are not empty, as in ignore: ["AuditLog", "User.syncedAt"]');
+  ), 'ignore, mayRepeat, mayReorder, failures and untested must be lists of strings that are not empty, as in ignore: ["AuditLog", "User.syncedAt"]');
   require(options.startTime === undefined ||
     (/Z$/.test(options.startTime) &&
       clock_offset_ms(options) >=
@@ -211,6 +226,12 @@ export function check_options({ kind, ...options }) {
     irregularities >= 0, 'irregularities must be a count, such as 2');
 }
 
+/** @type {(options: Options, option: string) => string[]} A module may be listed by its key in `replace`. */
+export const accepted_names = (options, option) =>
+  (options[option] ?? []).map((/** @type {string} */ name) =>
+    name in (options.replace ?? {}) ? service_name(name) : name,
+  );
+
 /**
  * Any name that is not that of a response, a service or a key must be a table or a column.
  * @type {(options: Options, catalog?: import('../servers/catalog.mjs').Catalog) => void}
@@ -221,11 +242,11 @@ export function check_accepted(options, catalog) {
   const hosts = Object.keys(options.responses ?? {}).flatMap(
     (one) => one.match(/(?<=:\/\/)[^/]+/) ?? [],
   );
-  const others = /^(body|location|status|request \d|redis|stripe)(\.|$)|\(\)$|\/|^[A-Z]+ /;
+  const others = /^(body|location|cookies|status|request \d|redis|stripe)(\.|$)|\(\)$|\/|^[A-Z]+ /;
   /** @type {(name: string, whole: string) => boolean} */
   const is_in = (name, whole) => `${name}.`.startsWith(`${whole}.`);
-  for (const option of ['ignore', 'mayRepeat']) {
-    for (const name of options[option] ?? []) {
+  for (const option of ['ignore', 'mayRepeat', 'mayReorder']) {
+    for (const name of accepted_names(options, option)) {
       if (others.test(name) || modules.some((one) => is_in(name, one))) continue;
       if (hosts.some((host) => host.startsWith(name) || host.includes('*'))) continue;
       if (tables.some(({ label }) => is_in(label, name))) continue; // a table or a whole schema
@@ -274,6 +295,7 @@ export function targets_of(tools, options, file) {
         path,
         params = {},
         repeats,
+        status,
       } = { ...options, ...(options.requests && given) };
       const route = resolve(dirname(file), String(name));
       require(is_file(
@@ -290,6 +312,7 @@ export function targets_of(tools, options, file) {
         method,
         path: path ?? usual_path(tools, route, method, params),
         repeats,
+        statuses: status && [status].flat(),
       };
       const type =
         typeof given === 'string'

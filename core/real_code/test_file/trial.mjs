@@ -4,6 +4,7 @@
 import { is_success } from '../comparison/success.js';
 import { start_ms } from '../process/start_time.js';
 import { InputError } from '../project/input.mjs';
+import { show_progress } from '../project/progress.mjs';
 import { option_lines, options_of, replacement_line } from './source_text.mjs';
 import { stripe_history, stripe_kinds } from './stripe_model.mjs';
 import { targets_of } from './test_options.mjs';
@@ -26,6 +27,7 @@ import { targets_of } from './test_options.mjs';
 /** @typedef {{ draft: Draft, outcomes: Outcome[], rows: Draft['rows'] }} Trial */
 
 const steps_max = 200;
+const time_ms_max = 120_000;
 
 export class Trials {
   count = 0;
@@ -49,13 +51,22 @@ export class Trials {
     const member_names = [...setting.words].filter(
       (word) => /^[a-z]\w*$/i.test(word) && !(word in String.prototype) && word !== 'then',
     );
-    const usual = { file_offsets: {}, clock_offset_ms: 0, postgres_version: '15' };
+    const usual = {
+      file_offsets: {},
+      clock_offset_ms: 0,
+      has_writing_interval: false,
+      postgres_version: '15',
+    };
     host.configure({ ...data, ...usual, member_names }, async (question) => {
       if (question.wants_draft) return this.#message;
       if (!question.notes) return setting.database?.query('', question);
       for (const text of question.notes) this.#notes.push(JSON.parse(text));
       return null;
     });
+  }
+
+  get is_out_of_time() {
+    return performance.now() > time_ms_max;
   }
 
   /**
@@ -65,6 +76,7 @@ export class Trials {
   async run(draft, lost) {
     const { tools, file, database, redis = '' } = this.setting;
     this.count += 1;
+    show_progress(`Running the handler to learn what it needs: trial ${this.count}`);
     let rows;
     try {
       rows = (await database?.start(draft)) ?? {};
@@ -121,11 +133,15 @@ export class Trials {
         if ('call' in command || 'timer' in command) pending.push(command);
         if ('cancel' in command) pending = pending.filter(({ timer }) => timer !== command.cancel);
         if (!command.response) continue;
-        const { status, _body, _report } = command.response;
+        const { status, failed, _report } = command.response;
         outcome.status = status;
-        outcome.is_success = is_success({ status, body: _body });
-        outcome.error = _report.error;
-        if (!outcome.is_success) outcome.error ||= _body || `the status is ${status}`;
+        outcome.is_success = is_success({ status, failed });
+        outcome.error = _report.error ?? _report.warning;
+        if (!outcome.is_success)
+          outcome.error =
+            _report.error ||
+            _report.body ||
+            (status ? `the status is ${status}` : 'the handler does not respond');
       }
       const timers = pending.filter(
         ({ delay_ms }) => outcome.status === undefined || delay_ms < 5000,

@@ -65,7 +65,7 @@ export class TrialDatabase {
       this.catalog = await read_catalog(admin, this.prisma_schema);
       const tables = this.catalog.tables.filter(({ kind }) => kind === 'table');
       this.data = new PostgresData(admin, tables);
-      this.#initial = (await this.data.read_initial()).usual;
+      this.#initial = await this.data.read_initial();
       const functions = await admin.query('SELECT proname, prosrc FROM pg_proc WHERE oid >= 16384');
       for (const { proname, prosrc } of functions.rows) this.function_bodies[proname] = prosrc;
     }

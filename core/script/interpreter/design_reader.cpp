@@ -135,14 +135,10 @@ void read_reductions(Machine& machine, const Role& role, DesignInfo::Part& part)
 
 DesignInfo read_design(Machine& machine) {
   DesignInfo design = machine.declaration.design;
-  if (machine.project.empty()) design.calls = call_offsets(machine);  // or else see projectCalls
+  if (machine.project.empty()) design.calls = call_offsets(machine);
   design.unstated = texts_in(machine, machine.unstated.get());
   for (std::size_t i = 0; i < machine.roles.size(); ++i) {
     const JSValueConst role = machine.roles[i].constructor.get();
-    each_part(machine, own_member(machine, role, "projectCalls"),
-              [&](const std::string&, JSValueConst offset) {
-                JS_ToInt64(machine.context(), &design.calls.emplace_back(), offset);
-              });
     const Fault place = machine.source().fault_at_member(machine.roles[i].name, {}, {});
     design.classes.push_back(
         static_cast<std::int64_t>(machine.source().offset_of(place.line, place.column)));

@@ -98,6 +98,10 @@ std::optional<Phrase> translatable_witness(Machine& machine, JSValueConst witnes
                {value(0), value(1)}),
         phrase("{} was {} for an acknowledged request, but a duplicate has replaced it.",
                {value(0), value(1)}),
+        phrase("{} never gets a response, although no call has failed.", {value(0)}),
+        phrase("{} gets the status {}, although no call has failed.", {value(0), value(1)}),
+        phrase("{} is refused with the status {}, although it has taken effect.",
+               {value(0), value(1)}),
         phrase("{} is negative: {}.", {value(0), value(1)})}) {
     if (candidate.english() == why) return candidate;
   }

@@ -26,8 +26,11 @@ char* module_name(JSContext* context, const char* importer, const char* specifie
   const Machine& machine = Machine::of(context);
   if (name == "netsplit/parts")
     return js_strdup(context, (std::string(parts_folder) + "index.js").c_str());
-  if (name == "netsplit/app" && !machine.project.empty())
-    return js_strdup(context, (std::string(parts_folder) + "simulation/index.js").c_str());
+  if (name == "netsplit/app" && !machine.project.empty()) {
+    const bool has_format = machine.project.starts_with(R"({"format":)");
+    const char* file = has_format ? "simulation/index.js" : "released/index.js";
+    return js_strdup(context, (std::string(parts_folder) + file).c_str());
+  }
   if (!from.ends_with(script_file_name)) {
     // The modules of core/real_code name the parts by their full paths.
     return js_strdup(context,

@@ -36,6 +36,7 @@ import { shown } from "./part.js";
 /**
  * @typedef {object} Rules
  * @property {(place: string) => boolean} may_repeat
+ * @property {(place: string) => boolean} [may_reorder]
  * @property {(place: string) => boolean} is_result  it has the results of a client's calls
  * @property {(earlier: number, later: number) => boolean} keeps_order  of two requests
  * @property {number} clock_lead_s  by how much the run's clock may differ from a reference run's
@@ -269,8 +270,11 @@ class Comparison {
     return calls.flatMap((first) => calls.flatMap((second) => {
       const share_object = first.object && first.object === second.object &&
         (first.request !== second.request || first.expected.place === second.expected.place);
-      // Calls that may repeat and that name no object are messages, which do not overwrite each other.
-      const may_share_object = first.service && first.service === second.service && !this.rules.may_repeat(first.expected.place);
+      const { may_repeat, may_reorder } = this.rules;
+      if (may_reorder?.(first.expected.place) || may_reorder?.(second.expected.place)) return [];
+      // Unless a test lists them itself, messages are the calls that may repeat and that name no object.
+      const is_message = !may_reorder && may_repeat(first.expected.place);
+      const may_share_object = first.service && first.service === second.service && !is_message;
       const is_ordered = share_object || (may_share_object && this.rules.keeps_order(Number(first.request), Number(second.request)));
       if (!is_ordered || first.usual >= second.usual || first.actual <= second.actual) return [];
       const text = sentence`${first.name} takes effect after ${second.name}, but would come first if each request ran once.`;

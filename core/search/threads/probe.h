@@ -32,6 +32,9 @@ enum class Remark : std::uint8_t {
   assumption,  // about a table, where the project does not say
   reused_key,  // the text names the provider that has refused a request for that reason
   no_proof,    // the text says why the searches may miss runs of a real server
+  // A project's code that a pass must include. The text is a name, and a remark in parentheses.
+  expected_code,
+  reached_code,
 };
 
 struct Observation {

@@ -73,7 +73,7 @@ async function database(sql) {
   await owner.end();
   const contents = new Contents();
   const steps = new PostgresSteps(postgres, await read_catalog(postgres.admin), contents);
-  return { postgres, contents, steps, initial: (await steps.start()).usual };
+  return { postgres, contents, steps, initial: await steps.start() };
 }
 const [plain, varied] = await Promise.all([database(schema), database(schema + other_schema)]);
 test.after(() => [plain, varied].forEach(({ postgres }) => postgres.stop()));

@@ -61,6 +61,11 @@ test('an error names its file and line', () => {
   assert.throws(() => read(files), /b\.prisma:2: Type "Foo" is neither/);
 });
 
+test('a schema is found through a configuration in a nested folder', () => {
+  const files = { 'package.json': '{}', 'src/data/prisma.config.ts': 'export default { schema: "models/" };', 'src/data/models/main.prisma': source() + user };
+  assert.equal(read(files).models.length, 1);
+});
+
 test('a schema for MySQL can run as PostgreSQL', async () => {
   const model = 'model A {\n id Int @id @db.UnsignedInt\n t String @db.Text @unique(length: 9)\n}';
   const schema = read({ 'schema.prisma': source('mysql') + model }, undefined, true);

@@ -22,6 +22,7 @@ mkdirSync(join(root, 'migrations'));
 writeFileSync(migration, 'create table t (id int);');
 writeFileSync(join(root, 'package.json'), '{}');
 writeFileSync(join(root, 'initdb'), `#!/bin/sh\n: > ${mark}; exit 1`, { mode: 0o755 });
+writeFileSync(join(root, 'postgres'), '');
 writeFileSync(file, `import { endpoint } from "netsplit/app";
   export const scenario = endpoint({ route: "./route.ts", requests: [{}] });`);
 

@@ -154,20 +154,19 @@ test('a transaction fails after a write or an expiry of a watched key, or a bad 
   assert.equal(await one.send('GET n'), '1');
 });
 
-test('a lock is a key that was set because it was absent, and its release forgets it', async () => {
+test('an expired key is remembered, until a command would have deleted it', async () => {
   const one = session();
-  const acquire =
-    'if redis.call("exists", "c") == 0 then redis.call("set", "c", 1, "PX", 9) ' +
-    'redis.call("incr", "d") end';
-  for (const command of ['SET a 1 NX EX 9', 'SETNX b 1', 'EXPIRE b 9', lua(acquire), 'SET e 1']) {
-    await one.send(command);
-  }
-  for (const id of 'abcde') assert.equal((await one.key(id)).is_claim, id < 'd' || undefined, id);
+  await one.send('SET a 1 NX EX 9');
   await one.expire('a');
   assert.equal(await one.send('GET a'), null);
   assert.equal((await one.key('a')).has_expired, true);
   assert.equal(await one.send('DEL a'), '0');
   assert.equal(await one.key('a'), undefined);
+});
+
+test('a command that is newer than Redis 7.2 is refused by name, on any server', async () => {
+  for (const command of ['INCREX c BYINT 1 EX 60', 'ARSET a 0 x', 'HEXPIRE h 9 FIELDS 1 f', 'JSON.SET j . 1'])
+    assert.equal((await session().send(command)).refused, command.split(' ')[0]);
 });
 
 test('commands that leave the keys, or that would wait, are refused by name', async () => {

@@ -56,6 +56,37 @@ test('migrations are in the order of their tools, without those that undo others
     assert.deepEqual(found(with_tables(...order, ...others)), order);
 });
 
+test('a migration may be saved in any common way, but an encoding is never guessed', () => {
+  assert.deepEqual(found(with_tables('migrations/001.sql', 'migrations/002.SQL', 'migrations/._001.sql')), ['migrations/001.sql', 'migrations/002.SQL']);
+  const sql = "-- é\nselect 'é';\n";
+  const read = (content) => named_migrations(join(project({ '1.sql': content }), '1.sql'))[0].sql;
+  for (const content of [sql.replaceAll('\n', '\r'), Buffer.from(`\ufeff${sql}`, 'utf16le'), `\ufeff${sql}`]) assert.equal(read(content), sql);
+  assert.throws(() => read(Buffer.from(`\n${sql}`, 'latin1')), /1\.sql:2: the file is not UTF-8; save it as UTF-8/);
+});
+
+test('a migration may manage roles, and may have a vector without pgvector', async (t) => {
+  const { create, rows } = await server(t);
+  await create(project({
+    'supabase/migrations/1.sql': `alter role anon set statement_timeout = '3s'; alter role authenticator set pgrst.db_schemas = 'public';
+      create role manager; grant anon to manager; create role app; grant create on schema public to app;
+      create table t (id int); alter table t owner to app;
+      create extension if not exists vector with schema extensions;
+      create table notes (meaning vector(3)); insert into notes values ('[1,2,3]');
+      create index on notes using hnsw (meaning vector_cosine_ops);`,
+  }));
+  assert.deepEqual(await rows('select meaning::text from notes'), [['[1,2,3]']]);
+});
+
+test('Supabase grants a table to its API only if its migration is older than 30 October 2026', async (t) => {
+  const { create, rows } = await server(t);
+  await create(project({
+    'supabase/migrations/20261029235959_a.sql': 'create table older (id int);',
+    'supabase/migrations/20261030000000_b.sql': 'create table newer (id int); create table granted (id int); grant select on granted to anon;',
+  }));
+  const privileges = await rows("select has_table_privilege('anon', name, 'select') from unnest('{older,newer,granted}'::text[]) name");
+  assert.deepEqual(privileges.flat(), [true, false, true]);
+});
+
 test("Drizzle's journal decides, in the folder that its configuration names", () => {
   const files = {
     'drizzle.config.ts': '// out: "old"\nexport default { out: "./made" } satisfies Config;',
@@ -103,7 +134,7 @@ test('a migration that fails names its file, its line, its statement and the way
     ['select 1;\nselec 2;', /1\.sql:2: .*syntax error.*\n {2}selec 2;/],
     ['\nCOPY t (id) FROM stdin;\n1\n\\.', /1\.sql:2: .*COPY is not supported/],
     ['create extension dblink', /dblink could reach/],
-    ['create extension no_such', /apt install postgresql-\d+-no_such/],
+    ['create extension no_such', /install the extension for PostgreSQL \d+/],
     ['create role other superuser', /superuser|permission denied/],
     ['select * from cron', /"cron" does not exist/],
   ]) {

@@ -2,7 +2,7 @@
 import { text_of } from 'netsplit/parts/comparison.js';
 import { random_words } from 'netsplit/parts/generated_values.js';
 import { is_listed, without_ignored } from 'netsplit/parts/outcomes.js';
-import { is_success } from './success.js';
+import { is_success } from '../comparison/success.js';
 
 /** @typedef {import("netsplit/parts/comparison.js").Outcome} Outcome */
 /**

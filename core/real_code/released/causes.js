@@ -5,7 +5,7 @@ import { is_response } from './app_outcome.js';
 import { closest_differences, event_orders, numbers_to, request_orders } from './references.js';
 
 /** @typedef {import("./app_outcome.js").Run} Run */
-/** @typedef {import("../simulation/sender.js").Step} Step */
+/** @typedef {import("./senders.js").Step} Step */
 /** @typedef {import("netsplit/parts/comparison.js").Difference} Difference */
 /** @typedef {import("./references.js").Test & { calls: number[] }} Test  with the number of each request's calls */
 /**

@@ -4,104 +4,30 @@ import { late_s } from 'netsplit/parts/generated_values.js';
 import {
   accepting_line,
   accepting_option,
-  is_listed,
   reference_run,
   rules_of,
 } from 'netsplit/parts/outcomes.js';
 import { is_response, run_of } from './app_outcome.js';
 import { judge, plain_history } from './causes.js';
-import { client_of, fixes } from './fixes.js';
-import { makes_choice, numbers_to, order_dependent_places } from './references.js';
-import { is_success } from './success.js';
+import { client_of, fixes } from '../comparison/fixes.js';
+import { makes_choice, numbers_to } from './references.js';
+import { is_success } from '../comparison/success.js';
 
 /** @typedef {import("netsplit/parts/comparison.js").Difference} Difference */
 /** @typedef {import("./causes.js").Test["requests"]} Requests */
 /** @typedef {{ ignore: string[], mayRepeat?: string[], failures?: string[] }} Accepted */
-/** @typedef {{ store?: string, updateTimes?: string[], assumptions?: string[], has_masks?: boolean, reads_clock?: boolean }} Project */
+/** @typedef {{ store?: string, updateTimes?: string[] }} Project */
 
-// Refuses to test a handler that fails or does nothing, and otherwise returns what a run without
-// faults shows about the test.
-/** @type {(targets: { label: string }[], has_users: boolean, requests: Requests, ignore: string[], project: Project) => object} */
-const check_reference = (targets, has_users, requests, ignore, { has_masks, reads_clock }) => {
-  /** @type {(order: number[]) => { number: number, status: number, body: string, failed?: boolean, _draws?: boolean, _report?: any }[]} */
+// What the requests do without faults.
+/** @type {(count: number, has_users: boolean, requests: Requests) => object} */
+const survey = (count, has_users, requests) => {
+  /** @type {(order: number[]) => any[]} */
   const responses_to = (order) => reference_run('early', requests(order)).responses;
   // A user's request may rightly fail after another one, as for the last item, or need another one first.
-  const responses = responses_to(numbers_to(targets.length)).map((response) =>
+  const responses = responses_to(numbers_to(count)).map((response) =>
     has_users && !is_success(response) ? responses_to([response.number])[0] : response,
   );
-  const counts = (/** @type {string} */ table) => !is_listed(ignore, table);
-  const reports = responses.map(
-    ({
-      number,
-      status,
-      body,
-      failed,
-      _report: { error, written = [], misses = [], rejections = [], effects, place } = {},
-    }) => ({
-      place,
-      rejection: rejections[0],
-      name: targets[number - 1].label.replace(
-        /^(event \d+), (.*)|^(.*), (request \d+)$/,
-        '$1$4 ($2$3)',
-      ),
-      status,
-      body,
-      failed,
-      error,
-      has_effect: effects || written.some(counts),
-      miss: misses.find((/** @type {{ table: string }} */ { table }) => counts(table))?.text,
-    }),
-  );
-  const advice = (/** @type {string} */ miss) =>
-    `${miss} found no row; add one to rows, or change the ${has_users ? 'request' : 'event'}`;
-  for (const { name, status, body, failed, error = body, miss } of reports) {
-    if (is_success({ status, body, failed }) && (has_users || status < 300)) continue;
-    netsplitHost.refuse(
-      `even without faults, ${name} gets ${status ? `the status ${status}` : 'no response'}` +
-        (error ? `: ${error}` : '') +
-        (miss ? `${error ? ';' : ':'} ${advice(miss)}` : '') +
-        (has_masks && status >= 400 && status <= 403
-          ? '; the handler gets masks instead of secrets, so compute what depends on a secret'
-          : ''),
-    );
-  }
-  if (!reports.some((one) => one.has_effect)) {
-    const { rejection, miss, error, place } =
-      reports.find((one) => one.rejection) ??
-      reports.find((one) => one.miss) ??
-      reports.find((one) => one.error) ??
-      reports[0];
-    let reason = `${place ? `, and responds at ${place}` : ''}; give the ${has_users ? 'requests' : 'events'} the fields that it expects`;
-    if (reads_clock)
-      reason += ', or if it depends on the time of day, set startTime: "2026-01-01T12:00:00Z"';
-    if (error) reason = `, and logs: ${error}`;
-    if (rejection || miss) reason = `, because ${rejection ?? advice(miss)}`;
-    netsplitHost.refuse(`the handler changes nothing${reason}`);
-  }
-  // An update that does nothing for any of the events is not tested either.
-  const updates = responses
-    .flatMap(({ _report }) => _report.updates)
-    .filter(({ table }) => counts(table));
-  const idle_updates = updates.filter(({ offset }) =>
-    updates.every((other) => other.offset !== offset || other.why),
-  );
-  const idle_events = reports.filter(
-    ({ has_effect, miss, error }) =>
-      !has_effect && (miss || error) && !idle_updates.some(({ text }) => text === miss),
-  );
-  const idle = [
-    ...idle_events.map(
-      ({ name, miss, error }) => `${name}: ${miss ? `${miss} found no row` : error}`,
-    ),
-    ...idle_updates.map(({ text, why }) => `${text} ${why}`),
-  ];
   return {
-    notes: [
-      ...idle.map((text) => ['no_effect', text]),
-      ...responses
-        .flatMap(({ _report }) => _report.assumptions)
-        .map((text) => ['assumption', text]),
-    ],
     draws: responses.some(({ _draws }) => _draws),
     calls: responses.map(({ _report }) => _report.calls ?? 0),
     bodies: responses.map(({ body }) => body),
@@ -135,7 +61,7 @@ const option_for = (difference, cause) => {
  * @returns {Record<string, (world: World) => any>}
  */
 export const app_properties = (name, causes, accepted, project) => {
-  const { store = 'prisma', updateTimes = [], assumptions = [] } = project;
+  const { store = 'prisma', updateTimes = [] } = project;
   const has_users = name === 'users';
   /** @type {(cause: string) => string} Only requests that repeat have all causes. */
   const listed = (cause) => (causes.includes(cause) ? cause : 'failsCleanly');
@@ -179,10 +105,10 @@ export const app_properties = (name, causes, accepted, project) => {
       });
     /** @type {Requests} */
     const requests = (values) => values.map((value) => [sender.id, value]);
-    const { targets, irregularities, process } = sender.options;
-    const { notes, bodies, draws, calls } = JSON.parse(
+    const { targets, process } = sender.options;
+    const { bodies, draws, calls } = JSON.parse(
       netsplitHost.remembered('reference', () =>
-        JSON.stringify(check_reference(targets, has_users, requests, accepted.ignore, project)),
+        JSON.stringify(survey(targets.length, has_users, requests)),
       ),
     );
     if (sender._pending.length > 0) {
@@ -191,10 +117,6 @@ export const app_properties = (name, causes, accepted, project) => {
         `${has_users ? 'Request' : 'Event'} ${sender._pending[0]} is retried for ever, and never succeeds.`
       );
     }
-    netsplitHost.remark(
-      process === 'fresh' ? 'fresh_process' : 'long_lived_process',
-      String(irregularities),
-    );
     const history = {
       ...plain_history,
       ...sender.history(),
@@ -213,20 +135,13 @@ export const app_properties = (name, causes, accepted, project) => {
       choosers: [],
       rules: { ...rules_of(accepted), is_result: is_response, keeps_order },
     };
-    const [choosers, places] = JSON.parse(
-      netsplitHost.remembered('choices and orders', () =>
-        JSON.stringify([
+    const choosers = JSON.parse(
+      netsplitHost.remembered('choices', () =>
+        JSON.stringify(
           numbers_to(targets.length).filter((number) => draws && makes_choice(number, plain)),
-          has_users ? [] : order_dependent_places(targets.length, plain),
-        ]),
+        ),
       ),
     );
-    const any_order =
-      `events about different objects may be applied in any order, which changes ${places.join(', ')} ` +
-      '(if their order matters, give them the same field about)';
-    for (const text of [...assumptions, ...(places.length > 0 ? [any_order] : [])])
-      netsplitHost.remark('assumption', text);
-    for (const [kind, text] of notes) netsplitHost.remark(kind, text);
     const test = { ...plain, choosers, rules: { ...plain.rules, clock_lead_s } };
     const text = JSON.stringify([run, history, clock_lead_s]);
     const found = JSON.parse(

@@ -9,10 +9,10 @@ import {
   reference_run,
 } from 'netsplit/parts/outcomes.js';
 import { is_response } from './app_outcome.js';
-import { delivery_of, number_of } from '../simulation/sender.js';
+import { delivery_of, number_of } from './senders.js';
 
 /** @typedef {import("./app_outcome.js").Run} Run */
-/** @typedef {import("../simulation/sender.js").Step} Step */
+/** @typedef {import("./senders.js").Step} Step */
 /** @typedef {import("netsplit/parts/outcomes.js").Requests} Requests */
 /** @typedef {import("netsplit/parts/comparison.js").Difference} Difference */
 /**
@@ -98,26 +98,6 @@ const drops_event = (order, usual, { requests }) => {
     made.every((name) => count(made, name) <= count(expected, name))
   );
 };
-
-// The places whose values depend on the order of independent events. A pass says that it accepts this.
-/** @type {(count: number, test: Test) => string[]} */
-export const order_dependent_places = (count, test) => [
-  ...new Set(
-    independent_orders(count, test.rules.keeps_order)
-      .slice(1)
-      .filter((order) => !drops_event(order, numbers_to(count), test))
-      .flatMap((order) =>
-        differences_from_run(
-          reference_run('early', test.requests(order)).places,
-          test.requests(numbers_to(count)),
-          test.rules,
-        ),
-      )
-      .map(({ place, column }) =>
-        column === undefined || place.endsWith('()') ? place : `${place}.${column}`,
-      ),
-  ),
-];
 
 /** @type {(count: number, history: { shared: number, day: number }, test: Test) => Step[][]} */
 export const event_orders = (count, { shared, day }, test) => {
