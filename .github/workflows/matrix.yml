@@ -10,7 +10,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        entry: [run, clang, macos, fetch, sources, wasm, sweeps, fixes, proofs, servers, browsers, screens, sanitizers, packages]
+        entry: [run, clang, macos, fetch, sources, wasm, sweeps, fixes, proofs, servers, new_servers, browsers, screens, sanitizers, packages]
     runs-on: ubuntu-latest
     container: debian:12
     timeout-minutes: 240

@@ -1,7 +1,8 @@
 # ./dev test --matrix: other toolchains, other browsers, and the repetitions that .ci/run leaves out.
 # ./dev sources this file. Each function matrix_NAME is one entry, and docs/building.md describes them.
 
-matrix_entries=(run clang macos fetch sources wasm sweeps fixes proofs servers browsers screens sanitizers packages)
+matrix_entries=(run clang macos fetch sources wasm sweeps fixes proofs servers new_servers browsers screens
+  sanitizers packages)
 long_sweeps='^((protocols/.*|script/challenge_library_test)\.slow|core/commuting_steps_test|scenarios/remedies_test'
 long_sweeps+='|script/(library_sweep|small_setups)_test|ui/lessons_played_test)$'
 
@@ -108,6 +109,17 @@ matrix_servers() {
   for name in parts/{redis,etcd,postgres} project/{unit/postgres_steps,fixes}; do
     NETSPLIT_LONG=1 NETSPLIT=$PWD/build/dev/netsplit node "tests/${name}_test.mjs" | tee "$(log servers)"
     note_skipped servers "$(log servers)"
+  done
+}
+
+# The tests of real code on the newest PostgreSQL and Redis, which Debian 12 lacks.
+matrix_new_servers() {
+  local name
+  use_toolchain servers postgresql=18 redis-server
+  build dev --target netsplit
+  for name in core/real_code tests/project/shop; do (cd "$name" && npm ci --ignore-scripts); done
+  for name in tests/project/{unit/{schema,postgres_steps,postgrest,redis_server},exact,redis,sql_clients,supabase}_test.mjs; do
+    NETSPLIT_SERVERS=$toolchains/servers/bin NETSPLIT=$PWD/build/dev/netsplit node "$name"
   done
 }
 
