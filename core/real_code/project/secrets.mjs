@@ -15,6 +15,9 @@ const cut_length_min = 4;
 // The first group of each expression is the secret.
 const literal_secrets = [
   /\b(?:[sr]k_(?:live|test)|whsec|gh[pousr]|github_pat|sb_secret|sbp|shpat|npm)_([\w+/]{16,})/g,
+  /\bre_([A-Za-z\d]{8}_[A-Za-z\d]{16,})/g,
+  /\b(?:xox[abpr]-|sk-|SG\.|AKIA|AIza)((?=[\w.-]*\d)[\w.-]{16,})/g,
+  /\beyJ[\w-]{8,}\.[\w-]{8,}\.([\w-]{16,})/g, // the signature of a JSON Web Token
   /\b\d{8,10}:([\w-]{30,})/g, // a bot of Telegram
   /\b(?:hooks\.slack\.com\/services|discord\.com\/api\/webhooks)\/(?:\w+\/)+([\w-]{8,})/g,
   /[?&][\w-]*(?:key|secret|password|token)=([\w.%~-]{8,})/gi,

@@ -36,3 +36,12 @@ test('the saved test file has no value of env', () => {
   const script = 'test({ env: { PIN: "1234", NAME: "é" }, rows: { id: "1234" } });';
   assert.equal(without_env(script, nodes_of(tools, 'test.js', script)), 'test({ env: { PIN: "xxxx", NAME: "xx" }, rows: { id: "1234" } });');
 });
+
+test('a key of a well-known form is masked, even if it has few digits or no quotes of its own', () => {
+  const body = 'abcdefghijklmnop7qrs';
+  const keys = [`re_abcdefgh_${body}`, `eyJabcdefgh.abcdefgh.${body}`, ...['xoxb-', 'sk-', 'SG.', 'AKIA', 'AIza'].map((prefix) => prefix + body)];
+  for (const key of keys) {
+    const source = `send("key ${key}");`;
+    assert.doesNotMatch(new Secrets({}, source).masked(source), new RegExp(body), key);
+  }
+});
