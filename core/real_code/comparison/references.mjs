@@ -33,6 +33,8 @@ export class References {
   #released = [];
   /** @type {Promise<number> | undefined} */
   #idle_ms;
+  /** @type {Promise<Reference> | undefined} */
+  #plain;
 
   /**
    * @param {import('./reference_run.mjs').Setting} setting
@@ -56,8 +58,16 @@ export class References {
   }
 
   /** The requests in the order of the test file. */
-  async plain() {
-    const plain = await this.run({ steps: steps_of(numbers_to(this.test.targets.length)) });
+  plain() {
+    return (this.#plain ??= this.#first_run());
+  }
+
+  get #plain_plan() {
+    return { steps: steps_of(numbers_to(this.test.targets.length)) };
+  }
+
+  async #first_run() {
+    const plain = await this.run(this.#plain_plan);
     this.#released = plain.requests
       .flatMap(({ actions }) => actions.filter(({ to }) => to === 'redis'))
       .flatMap(({ change = [] }) => /** @type {string[]} */ (change))
@@ -79,9 +89,7 @@ export class References {
   /** The intervals run so late that all leases have ended, unless they would then delete a request's rows. */
   async #longest_idle_ms() {
     const { setting } = this;
-    const plain = await reference_run(setting, {
-      steps: steps_of(numbers_to(this.test.targets.length)),
-    });
+    const plain = await reference_run(setting, this.#plain_plan);
     const row_counts = async (/** @type {number} */ later_ms) => {
       const { data } = await after_intervals(setting, plain, later_ms);
       const tables = data ? await setting.host.changed_tables(data) : [];

@@ -17,6 +17,9 @@ import { user_response } from './supabase_auth.js';
 const key_headers = ['idempotency-key', 'x-idempotency-key', 'paypal-request-id'];
 const id_segment = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/; // but not a version
 
+const ends_with_id = (/** @type {string} */ address) =>
+  id_segment.test(address.replace(/^.*(?=\/)/, ''));
+
 /** @type {(pattern: string, route: string) => boolean} A star stands for any text. */
 const matches = (pattern, route) =>
   new RegExp(`^${pattern.replace(/\/$/, '').split('*').map(RegExp.escape).join('.*')}/?$`).test(
@@ -71,11 +74,10 @@ async function stated_response({ method, url, headers, body, site }, pattern, st
     key_headers.map((name) => headers.get(name)).find(Boolean),
   );
   // A POST to an address that does not end with an id creates an object, and changes none.
-  const has_object =
-    method !== 'POST' || id_segment.test(address.replace(/\/$/, '').replace(/^.*(?=\/)/, ''));
+  const has_object = method !== 'POST' || ends_with_id(address.replace(/\/$/, ''));
   // An action such as /campaigns/c1/pause changes the object before it.
   const parent = address.replace(/\/[^/]*\/?$/, '');
-  const owner = id_segment.test(parent.replace(/^.*(?=\/)/, '')) ? parent : undefined;
+  const owner = ends_with_id(parent) ? parent : undefined;
   const _notes = call_notes(
     url.host,
     has_object ? address + url.search : owner,

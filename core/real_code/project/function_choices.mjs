@@ -77,12 +77,19 @@ const module_tables = (files) =>
       ),
   );
 
+/** @type {(files: OwnFile[]) => Table[]} As in kind ? first : second. Most such variables are no functions. */
+function named_choices(files) {
+  const function_names = new Set(files.flatMap((file) => file.function_names));
+  return files
+    .flatMap((file) => file.choices)
+    .filter(({ name }) => function_names.has(name))
+    .map(({ name, functions }) => ({ members: [name], functions }));
+}
+
 /** @type {(files: OwnFile[], is_of_client: (method: string) => boolean) => Table[]} */
 export const choices_in = (files, is_of_client) => [
   ...dispatch_tables(files),
   ...module_tables(files),
   ...overloaded_methods(files, is_of_client),
-  ...files.flatMap((file) =>
-    file.choices.map(({ name, functions }) => ({ members: [name], functions })),
-  ),
+  ...named_choices(files),
 ];
